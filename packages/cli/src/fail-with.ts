@@ -1,4 +1,5 @@
 import { LockError, type LockErrorCode } from "@holdfast/core";
+import { permissionFault } from "@holdfast/core/provider";
 import { commandText } from "./command-line/command-text.ts";
 import type { CommandLine } from "./command-line/parse-command-line.ts";
 import { asUsageError } from "./command-line/restate-error.ts";
@@ -77,6 +78,8 @@ function reportOf(error: unknown): Report {
   if (LockError.is(error)) return BY_CODE[error.code];
   // Core rejected a lock name or a number from the command line.
   if (error instanceof RangeError) return { exitCode: EXIT.usage };
+  const denial = permissionFault(error);
+  if (denial !== undefined) return { exitCode: EXIT.usage, hint: denial.text };
   // The system refused a call, as on a full disk. The message names the call and the reason.
   if (error instanceof Error && "syscall" in error) return { exitCode: EXIT.defect };
   return { exitCode: EXIT.defect, hint: "this is a bug in holdfast; --debug prints a stack trace" };

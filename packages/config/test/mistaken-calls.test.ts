@@ -39,6 +39,11 @@ test("connectLocks accepts a configuration that is an object of a class", async 
   expect(await locks.using("a", () => 1)).toBe(1);
 });
 
+test("connectLocks refuses a promise of its options", async () => {
+  const connecting = connectLocks("memory:", Promise.resolve({ waitMs: 0 }) as never);
+  await expect(connecting).rejects.toThrow("not an instance of Promise");
+});
+
 test("connectLocks suggests its own options for a misspelling", async () => {
   const connecting = connectLocks("memory:", { enviroment: "test" } as never);
   await expect(connecting).rejects.toThrow("did you mean environment?");

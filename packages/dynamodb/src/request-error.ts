@@ -1,5 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+import { certificateFault, permissionFault, redactedMessage } from "@holdfast/core/provider";
 import type { Operation } from "./dynamodb-client.ts";
 
 export const NOT_FOUND = "ResourceNotFoundException";
@@ -43,20 +43,7 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
     const text = "no AWS region is set; set the region option or AWS_REGION";
     return { kind: "permanent", reason: "NO_REGION", text, code: "CONFIG_INVALID" };
   }
-  if (status === undefined) {
-    const certificate = certificateFault(error);
-    if (certificate === undefined) {
-      return {
-        ...fault("passing", `the request failed: ${redactedMessage(error)}`),
-        isOfSocket: true,
-      };
-    }
-    // This backend has no `tls` option.
-    return {
-      ...certificate,
-      text: certificate.text.replace(/tls\.ca.*/, "NODE_EXTRA_CA_CERTS to its file"),
-    };
-  }
+  if (status === undefined) return permissionFault(error) ?? connectionFault(error, reason);
   if (isThrottled(error)) {
     return fault("passing", "DynamoDB throttled the request; check the table's capacity");
   }
@@ -75,6 +62,17 @@ export function faultOf(error: unknown, operation: Operation): StoreFault {
     isRejected ? "permanent" : "passing",
     `${operation} failed with HTTP status ${status}`,
   );
+}
+
+function connectionFault(error: unknown, reason: string): StoreFault {
+  const certificate = certificateFault(error);
+  if (certificate === undefined) {
+    const text = `the request failed: ${redactedMessage(error)}`;
+    return { kind: "passing", reason, text, isOfSocket: true };
+  }
+  // This backend has no `tls` option.
+  const text = certificate.text.replace(/tls\.ca.*/, "NODE_EXTRA_CA_CERTS to its file");
+  return { ...certificate, text };
 }
 
 /** The SDK learns the time from a rejected signature, but does not always repeat the request. */

@@ -1,6 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+import { certificateFault, permissionFault, redactedMessage } from "@holdfast/core/provider";
 
 interface Details {
   readonly retryAfterMs?: number | undefined;
@@ -66,6 +66,8 @@ const MEANINGS: Readonly<Record<number, Meaning>> = {
 
 export function classifyError(error: unknown): StoreFault {
   if (!(error instanceof ApiError)) {
+    const denial = permissionFault(error);
+    if (denial !== undefined) return denial;
     const { code = "CONNECTION" } = Object(error);
     const text = `the connection failed: ${redactedMessage(error)}`;
     const certificate = certificateFault(error);

@@ -1,5 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+import { certificateFault, permissionFault, redactedMessage } from "@holdfast/core/provider";
 
 const NOT_PRIMARY =
   "the server is not the primary; connect to the replica set instead of one member";
@@ -35,8 +35,8 @@ export function classifyError(error: unknown): StoreFault {
   // Server messages can quote the command.
   if (typeof code === "number")
     return { kind: "unknown", reason, text: "the server reported an error" };
-  const certificate = certificateFault(error);
-  if (certificate !== undefined) return certificate;
+  const permanent = permissionFault(error) ?? certificateFault(error);
+  if (permanent !== undefined) return permanent;
   const isPermanent = INVALID_SETTINGS.test(name) || code === "ENOENT";
   return {
     kind: isPermanent ? "permanent" : "unknown",

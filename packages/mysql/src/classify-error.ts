@@ -1,5 +1,5 @@
 import type { StoreFault } from "@holdfast/core/lease-table";
-import { certificateFault, redactedMessage } from "@holdfast/core/provider";
+import { certificateFault, permissionFault, redactedMessage } from "@holdfast/core/provider";
 
 /** Matched against the driver's error code. Server messages are omitted, because they can quote users and statements. */
 const FAULTS: readonly (Omit<StoreFault, "reason"> & { readonly codes: RegExp })[] = [
@@ -86,6 +86,8 @@ export function classifyError(error: unknown): StoreFault {
   }
   if (sqlState !== undefined)
     return { kind: "unknown", reason, text: "the server reported an error" };
+  const denial = permissionFault(error);
+  if (denial !== undefined) return denial;
   const certificate = certificateFault(error);
   if (certificate !== undefined) {
     // The certificate that MySQL generates lists no name at all.

@@ -46,7 +46,10 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
 
   test("connects over a Unix socket and selects the database", async () => {
     await using server = await startRedis({ unixSocket: true });
-    await cycle(`redis+unix://${server.socketPath}?db=2`, { driver });
+    await using provider = redis({ url: `redis+unix://${server.socketPath}?db=2`, driver });
+    const grant = await take(provider, request("a"));
+    expect(String(await server.command("INFO", "keyspace")).match(/^db\d+/gm)).toEqual(["db2"]);
+    expect(await releaseLock(provider, grant)).toBe("released");
   });
 
   test("authenticates an ACL user with a percent-encoded password", async () => {
@@ -70,6 +73,16 @@ describe.each(drivers)("a client opened from a URL by %s", (driver) => {
     expect(error).toMatchObject({ code: "BACKEND_REJECTED", outcome: "not-applied" });
     expect(everythingIn(error)).not.toMatch(/canary/i);
     await provider[Symbol.asyncDispose]();
+  });
+
+  test.each([0, 2])("the error for database %i names a wrong password", async (database) => {
+    await using server = await startRedis({ password: CANARY });
+    const url = `redis://:outdated@${server.host}:${server.port}/${database}`;
+    await using provider = redis({ url, driver });
+    expect(await faultOf(provider.tryAcquire(request("a")))).toMatchObject({
+      code: "BACKEND_REJECTED",
+      message: expect.stringContaining("password is wrong"),
+    });
   });
 
   test("fails as unavailable and not applied while the server is down, then recovers", async () => {

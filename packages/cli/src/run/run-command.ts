@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { constants } from "node:os";
 import { LockError } from "@holdfast/core";
 import { acquireWithNotice } from "../acquire-with-notice.ts";
@@ -30,6 +31,7 @@ export async function runCommand(
     );
   }
   const descriptors = inheritedDescriptors();
+  assertMaySpawn();
   const { words, flags, command } = commandLine;
   const [name = ""] = words;
   const { ttlMs, options } = readLockFlags(flags);
@@ -62,6 +64,12 @@ export async function runCommand(
   } finally {
     await locks.close();
   }
+}
+
+/** Throws before the lock is acquired, because a minimum hold would make other hosts skip a job that did not run. */
+function assertMaySpawn(): void {
+  // Only an attempt is conclusive, because `--permission-audit` reports a missing permission without enforcing it.
+  if (process.permission?.has("child") === false) spawnSync("/bin/sh", ["-c", ":"]);
 }
 
 interface Refused {

@@ -146,6 +146,38 @@ export function certificateFault(error: unknown): Fault | undefined {
   return match && { kind: "permanent", reason: "CERTIFICATE", text: match.text };
 }
 
+const ACCESS_DENIED = "ERR_ACCESS_DENIED";
+/** Matched against messages, because gRPC discards the code. The message of a denied DNS lookup names no flag. */
+const NETWORK_DENIAL = /\b(connect|getaddrinfo|query\w+) ERR_ACCESS_DENIED\b/;
+
+/**
+ * Returns a permanent fault if the Node.js permission model denied an operation, and otherwise `undefined`. A running
+ * process cannot gain a permission, so the text names the missing flag.
+ *
+ * @example
+ * ```ts
+ * const fault = permissionFault(error) ?? certificateFault(error);
+ * ```
+ */
+export function permissionFault(error: unknown): Fault | undefined {
+  const denial = causeChain(error).findLast(
+    ({ code, message }) => code === ACCESS_DENIED || NETWORK_DENIAL.test(String(message)),
+  );
+  if (denial === undefined) return undefined;
+  const text = `the permission model denied access; ${permissionRemedy(denial)}`;
+  return { kind: "permanent", reason: ACCESS_DENIED, text };
+}
+
+function permissionRemedy({ message, resource }: ErrorLike): string {
+  const text = String(message);
+  if (NETWORK_DENIAL.test(text)) return "start Node.js with --allow-net";
+  const flag = /--allow-[a-z-]+/.exec(text)?.[0];
+  // No flag enables some calls, such as fsync.
+  if (flag === undefined) return text;
+  const path = flag.startsWith("--allow-fs") && resource ? ` for ${resource}` : "";
+  return `start Node.js with ${flag}${path}`;
+}
+
 /**
  * Returns the error's message on one line, without passwords and without the credentials and query of any URL.
  * For an empty message or an `AggregateError`, returns the message of the nearest cause.
@@ -175,6 +207,7 @@ interface ErrorLike {
   readonly message?: unknown;
   readonly cause?: unknown;
   readonly errors?: unknown;
+  readonly resource?: unknown;
 }
 
 function causeChain(error: unknown): readonly ErrorLike[] {

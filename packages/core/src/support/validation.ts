@@ -16,6 +16,17 @@ const CONTROL_CHARACTER = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
 const SCALAR_TEXT = /^(-?[\d.]{1,16} ?(ms|s|m|h|d)?|true|false|)$/;
 const CONNECTION_STRING = /:\/\/|@|(password|pwd)\s*=/i;
+/** Built-in classes whose objects have no keys to validate. Those of `Temporal` have none either. */
+const KEYLESS_CLASSES = [
+  "AbortSignal",
+  "Date",
+  "Promise",
+  "Map",
+  "Set",
+  "RegExp",
+  "URL",
+  "URLSearchParams",
+];
 
 /** A name or prefix: 1 to `bytesMax` bytes of UTF-8, no control characters, no lone surrogates. */
 export function checkName(
@@ -132,6 +143,26 @@ export function checkObject(value: unknown, parameter: string): void {
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     throw new TypeError(`${parameter} must be an object, not ${typeName(value)}`);
   }
+  checkNotBuiltIn(value, parameter);
+}
+
+/**
+ * Throws a `TypeError` for a built-in object in the place of options, such as an `AbortSignal` or a `Date`, which
+ * would otherwise select the defaults.
+ *
+ * Not for new code: this helper is exported for Holdfast's own packages.
+ *
+ * @example
+ * ```ts
+ * checkNotBuiltIn(options, "options");
+ * ```
+ */
+export function checkNotBuiltIn(value: unknown, parameter: string): void {
+  if (!isInstance(value)) return;
+  // Unlike `instanceof`, the tag also identifies the objects of polyfills and test runners.
+  const type = Object.prototype.toString.call(value).slice("[object ".length, -1);
+  if (!KEYLESS_CLASSES.includes(type) && !type.startsWith("Temporal.")) return;
+  throw new TypeError(`${parameter} must be an object with options, not an instance of ${type}`);
 }
 
 /**
@@ -147,6 +178,7 @@ export function checkKeys(value: unknown, parameter: string, known: readonly str
     const advice = sourceAdvice(value, known) ?? `valid options: ${known.join(", ")}`;
     throw new TypeError(`${parameter} must be an object, not ${typeName(value)}; ${advice}`);
   }
+  checkNotBuiltIn(value, parameter);
   for (const key of Object.keys(value)) {
     if (known.includes(key)) continue;
     const advice = sourceAdvice(value, known);

@@ -91,3 +91,38 @@ test("the error of close() distinguishes interrupted work from a call that never
     { ...closed, message: "this LockManager has been closed" },
   ]);
 });
+
+describe.each([
+  ["AbortSignal", AbortSignal.abort()],
+  ["Date", new Date()],
+  ["Temporal.Duration", Reflect.get(globalThis, "Temporal").Duration.from({ minutes: 5 })],
+  ["Promise", Promise.resolve({ waitMs: 0 })],
+  ["Map", new Map([["waitMs", 0]])],
+])("an instance of %s in the place of the options", (type, options) => {
+  test.each([
+    ["using", ["a", work]],
+    ["usingAll", [["a", "b"], work]],
+    ["lead", ["a", work]],
+    ["tryAcquire", ["a"]],
+    ["whenIdle", []],
+    ["close", []],
+  ])("is refused by %s", async (method, args) => {
+    const calling = (async () => await call(method, ...args, options))();
+    await expect(calling).rejects.toThrow(TypeError);
+    await expect(calling).rejects.toThrow(`not an instance of ${type}`);
+  });
+});
+
+test("the options can be an instance of the caller's class, or an AbortController", async () => {
+  class Options {
+    readonly [Symbol.toStringTag] = "Options";
+    get ttlMs(): number {
+      return 5_000;
+    }
+  }
+  await using locks = createLocks({ provider: memory() });
+  expect(await locks.using("a", (lease) => lease.ttlMs, new Options())).toBe(5_000);
+  const controller = new AbortController();
+  controller.abort();
+  await expect(locks.using("a", work, controller)).rejects.toMatchObject({ code: "ABORTED" });
+});

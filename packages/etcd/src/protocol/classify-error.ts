@@ -1,6 +1,6 @@
 import { LockError, type Outcome } from "@holdfast/core";
 import type { Fault } from "@holdfast/core/provider";
-import { certificateFault } from "@holdfast/core/provider";
+import { certificateFault, permissionFault } from "@holdfast/core/provider";
 
 /** A classified etcd or driver error. `reason` is a code such as `NOSPACE` or `AUTH`, or a gRPC status. */
 export interface EtcdFault extends Fault {
@@ -108,20 +108,36 @@ const STATUSES: Readonly<Record<number, Classification>> = {
 };
 const OTHER: Classification = ["unknown", "UNKNOWN", "the call failed"];
 
+/** grpc-js discards the cause of a failed DNS lookup, so `permissionFault` cannot recognize it. */
+const LOOKUP_DENIED: EtcdFault = {
+  kind: "permanent",
+  reason: "ERR_ACCESS_DENIED",
+  text: "the permission model denied the DNS lookup; start Node.js with --allow-net",
+  isOfEndpoint: true,
+};
+
 /** Matches the status code in a grpc-js message. etcd3 keeps the message when it wraps the error. */
 const STATUS = /(?:^|\b)(\d{1,2}) [A-Z_]+:/;
 
 /** Classifies a driver error by message and status code, because error classes differ between versions. */
 export function classifyError(error: unknown): EtcdFault {
-  const certificate = certificateFault(error);
-  if (certificate !== undefined) return { ...certificate, isOfEndpoint: true };
+  const permanent = permissionFault(error) ?? certificateFault(error);
+  if (permanent !== undefined) return { ...permanent, isOfEndpoint: true };
   const { message, code } = error as { readonly message?: unknown; readonly code?: unknown };
   const details = typeof message === "string" ? message : "";
+  if (details.includes("Name resolution failed") && isNetworkDenied()) return LOOKUP_DENIED;
   const [, ...known] = MESSAGES.find(([pattern]) => pattern.test(details)) ?? [];
   const status = typeof code === "number" ? code : Number(STATUS.exec(details)?.[1]);
   const [kind, reason, text] =
     known.length > 0 ? (known as Classification) : (STATUSES[status] ?? OTHER);
   return { ...(isRemedy(kind) ? REMEDIES[kind] : { kind }), reason, text };
+}
+
+/** `--permission-audit` also reports a missing permission, but does not enforce it. */
+function isNetworkDenied(): boolean {
+  if (process.permission?.has("net") !== false) return false;
+  const flags = [...process.execArgv, ...(process.env["NODE_OPTIONS"]?.split(" ") ?? [])];
+  return flags.includes("--permission");
 }
 
 function isRemedy(kind: Classification[0]): kind is keyof typeof REMEDIES {

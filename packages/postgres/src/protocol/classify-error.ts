@@ -3,6 +3,7 @@ import {
   certificateFault,
   type Fault,
   faultError,
+  permissionFault,
   redactedMessage,
   withAddress,
 } from "@holdfast/core/provider";
@@ -131,8 +132,8 @@ function privilegeFault(error: unknown): PostgresFault {
 }
 
 function connectionFault(error: unknown, code: unknown, failure: string): PostgresFault {
-  const certificate = certificateFault(error);
-  if (certificate !== undefined) return certificate;
+  const permanent = permissionFault(error) ?? certificateFault(error);
+  if (permanent !== undefined) return permanent;
   const reason = typeof code === "string" && /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "CONNECTION";
   const detail = reason === "CONNECTION" ? redactedMessage(error) : reason;
   const [, broken] = CONNECTIONS.find(([pattern]) => pattern.test(detail)) ?? [];

@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
 import type { Clock, Timer } from "@holdfast/core";
-import { type Fault, startPatientTimer, TimeLimit } from "@holdfast/core/provider";
+import { type Fault, permissionFault, startPatientTimer, TimeLimit } from "@holdfast/core/provider";
 import {
   AUTH_FAILED,
   CONNECTION_LOSS,
@@ -88,9 +88,10 @@ export class Connection {
     });
     this.#socket.unref();
     this.#socket.prependListener("close", () => this.end());
-    this.#socket.on("error", ({ code = "SOCKET_ERROR" }: NodeJS.ErrnoException) => {
+    this.#socket.on("error", (error: NodeJS.ErrnoException) => {
       const text = "the connection failed; check the address and that the server is running";
-      this.end({ kind: "unknown", reason: code, text });
+      const reason = error.code ?? "SOCKET_ERROR";
+      this.end(permissionFault(error) ?? { kind: "unknown", reason, text });
     });
   }
 

@@ -1,6 +1,6 @@
 import dns, { type LookupAddress } from "node:dns";
 import type { LookupFunction } from "node:net";
-import { startPatientTimer } from "@holdfast/core/provider";
+import { permissionFault, startPatientTimer } from "@holdfast/core/provider";
 import { Failure, transient } from "../protocol/faults.ts";
 import type { Server, Settings } from "../zookeeper-options.ts";
 
@@ -53,7 +53,9 @@ function lookUp({ host, address }: Server, settings: Settings): Promise<LookupAd
     });
     dns.lookup(host, { all: true }, (error, records) => {
       timer.cancel();
-      if (error || records.length === 0) fail(error?.code ?? "ENOTFOUND");
+      const denial = permissionFault(error);
+      if (denial !== undefined) reject(new Failure({ ...denial, address }));
+      else if (error || records.length === 0) fail(error?.code ?? "ENOTFOUND");
       else resolve(records);
     });
   });

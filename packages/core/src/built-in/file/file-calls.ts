@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, unlinkSync } from "node:fs";
 import { LockError } from "../../api/lock-error.ts";
-import { type Fault, faultError } from "../../provider/fault.ts";
+import { type Fault, faultError, permissionFault } from "../../provider/fault.ts";
 
 const TRANSIENT: readonly string[] = ["ENOSPC", "EDQUOT", "EMFILE", "ENFILE", "EIO"];
 /** Another process created or removed the entry first. */
@@ -75,7 +75,8 @@ export function orElse<Value>(
     if (reason === undefined || error instanceof LockError) throw error;
     if (codes.includes(reason)) return fallback;
     const kind = failure ?? (isBusy(error) || TRANSIENT.includes(reason) ? "passing" : "permanent");
-    throw faultError("file", { kind, reason, text: message.replace(`${reason}: `, "") });
+    const text = message.replace(`${reason}: `, "");
+    throw faultError("file", permissionFault(error) ?? { kind, reason, text });
   }
 }
 

@@ -44,9 +44,9 @@ export function prepareRoot(root: string): void {
     if (root !== defaultRoot()) inheritAccess(root);
     return true;
   };
-  if (!orElse(false, create, { codes: ["EEXIST", "ENOENT"] }) && !existsSync(root)) {
-    assertParentExists(root);
-  }
+  const isCreated = orElse(false, create, { codes: ["EEXIST", "ENOENT"] });
+  // `existsSync` throws if the permission model denies it.
+  if (!isCreated && !orElse(false, () => existsSync(root))) assertParentExists(root);
   assertSafe(root);
 }
 
