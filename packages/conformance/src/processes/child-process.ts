@@ -11,7 +11,7 @@ const START_BOUND_MS = 15_000;
 const ANSWER_BOUND_MS = 40_000;
 const END_BOUND_MS = 10_000;
 
-/** Always the compiled program: this package's own tests import TypeScript sources, which Node cannot run. */
+/** Always the compiled program, which users run, although this package's own tests import the sources. */
 const PROGRAM = new URL(
   import.meta.url.endsWith(".ts") ? "../../dist/processes/child.js" : "./child.js",
   import.meta.url,
