@@ -9,9 +9,9 @@ Usage: npm run sim -- [flags]
   --seed s         first seed; the others are consecutive (default: random)
   --minutes m      run for this long instead of a number of seeds
   --topology t     use only this backend: ${allTopologies.join(", ")}
-  --workload w     use only this workload: random (calls and faults), split-votes (split votes
-                   of a quorum, followed by member failures) or empty-restarts (one Redis server
-                   that loses its data). etcd has its own workloads:
+  --workload w     use only this workload: random (calls and faults), sets (also overlapping sets),
+                   split-votes (split votes of a quorum, followed by member failures) or
+                   empty-restarts (one Redis server that loses its data). etcd has its own workloads:
                    ${ETCD_WORKLOADS.join(", ")}
   --jobs n         number of threads (default: one per core)
   --trace          print every event of one seed

@@ -158,6 +158,9 @@ class SeedRun {
     const run = this.#run;
     run.isHealing = true;
     run.world.trace.add("run", "all faults have ended");
+    if (run.scenario.workload === "sets" && (await this.#isDeadlocked(aheadMsMax))) {
+      return this.#reportPending("the calls wait, but no caller holds a lock", "deadlock");
+    }
     await this.#until(FINISH_MS_MAX, () => this.#isWorkOver());
     if (!this.#isWorkOver()) this.#reportPending("after all faults ended");
     await this.#until(this.#calmMs, () => false);
@@ -166,6 +169,21 @@ class SeedRun {
     // Without a minority, every remaining member must vote, including one whose corrected clock has extended a lock.
     await this.#until(aheadMsMax, () => false);
     await this.#takeAllWithoutMinority();
+  }
+
+  /**
+   * Runs until the work is over, or until no call has started or ended in the time within which every lock must be
+   * available. A waiting set renews its names, so a deadlock of sets outlasts that time.
+   */
+  async #isDeadlocked(aheadMsMax: number): Promise<boolean> {
+    const { observer, world } = this.#run;
+    const endNs = world.nowNs + nsOf(FINISH_MS_MAX);
+    while (!this.#isWorkOver() && world.nowNs < endNs) {
+      const { length } = observer.history;
+      await this.#until(this.#calmMs + this.#progressMs + aheadMsMax, () => this.#isWorkOver());
+      if (observer.history.length === length) return !this.#isWorkOver();
+    }
+    return false;
   }
 
   /** Runs the first `clientCount` clients concurrently, each acquiring every lock in turn. */
@@ -275,12 +293,12 @@ class SeedRun {
     }
   }
 
-  #reportPending(when: string): void {
+  #reportPending(when: string, rule = "stuck"): void {
     const { clients, observer } = this.#run;
     const pending = clients
       .filter((client) => client.isAlive && client.pending.length > 0)
       .map((client) => `${client.name}: ${client.pending.join(", ")}`);
-    observer.violate("stuck", `${when}: ${pending.join("; ") || "a worker has not finished"}`);
+    observer.violate(rule, `${when}: ${pending.join("; ") || "a worker has not finished"}`);
   }
 
   /** Runs the simulation until `isOver` returns true or `durationMs` has elapsed. */

@@ -5,6 +5,7 @@ import {
   type LockErrorCode,
   type ManagedLease,
 } from "@holdfast/core";
+import type { Share } from "@holdfast/core/provider";
 import { nsOf } from "../world/nanoseconds.ts";
 import type { Client } from "./client.ts";
 import { Holder } from "./holder.ts";
@@ -12,9 +13,18 @@ import { type Hold, sharedAs } from "./observer.ts";
 import type { Run } from "./run.ts";
 import type { TrackedLease } from "./tracked-lease.ts";
 
-type Method = "try" | "acquire" | "using";
+type Method = "try" | "acquire" | "using" | "acquireAll";
+
+interface Call {
+  readonly method: Method;
+  readonly options: AcquireOptions & { readonly ttlMs: number };
+  readonly share: Share | undefined;
+  readonly setSize?: number;
+}
 
 const METHODS: readonly Method[] = ["try", "acquire", "acquire", "acquire", "using"];
+/** The fraction of the calls of the `sets` workload that request a set. */
+const SET_CHANCE = 0.5;
 
 /** The errors with which an acquire may fail. */
 const CODES_EXPECTED: ReadonlySet<LockErrorCode> = new Set<LockErrorCode>([
@@ -54,21 +64,13 @@ export class Worker {
   async #turn(): Promise<void> {
     const ticket = this.#client.tickets.shift();
     if (ticket !== undefined) return this.#holder.adopt(ticket);
-    const name = this.#random.pick(this.#run.scenario.names);
-    const { shares } = this.#run.scenario;
-    const share = shares.length === 0 ? undefined : this.#random.pick(shares);
-    const hold = { ...this.#run.observer.hold(name, this.#client.name, this.#client.host), share };
+    const { names, workload } = this.#run.scenario;
+    if (workload === "sets" && this.#random.chance(SET_CHANCE)) return this.#useSet();
+    const name = this.#random.pick(names);
+    const share = this.#share();
     const method = this.#random.pick(METHODS);
     const options = { ...this.#options(method), ...share };
-    const request = `${method} ${JSON.stringify({ ...options, signal: options.signal !== undefined })}`;
-    const { ttlMs } = options;
-    this.#run.observer.record(hold, {
-      operation: "acquire",
-      phase: "invoke",
-      ttlMs,
-      ...sharedAs(share),
-      detail: request,
-    });
+    const hold = this.#requested(name, { method, options, share });
     if (method === "using") return this.#use(hold, options);
     const tracked = await this.#acquire(hold, method, options);
     if (tracked === undefined) return;
@@ -76,10 +78,58 @@ export class Worker {
     await this.#holder.finish(tracked);
   }
 
-  #options(method: Method): AcquireOptions & { readonly ttlMs: number } {
+  /** Requests two or more names in a random order, and uses each lease of the set as a single lease. */
+  async #useSet(): Promise<void> {
+    const { locks, originMs } = this.#client;
+    const { observer, scenario } = this.#run;
+    const setSize = this.#random.integer(2, scenario.names.length);
+    const names = this.#random.shuffled(scenario.names).slice(0, setSize);
+    const method = "acquireAll";
+    const share = this.#share();
+    const options = { ...this.#options(method), ...share };
+    const holds = names.map((name) => this.#requested(name, { method, options, share, setSize }));
+    const call = `${method} of ${holds.map(({ id, name }) => `${id} (${name})`).join(" ")}`;
+    const set = await this.#client
+      .settled(call, locks.acquireAll(names, options))
+      .catch((error: unknown) => {
+        for (const hold of holds) this.#refused(hold, error);
+      });
+    if (set === undefined) return;
+    const leases = holds.map((hold, at) =>
+      this.#holder.listen(observer.granted(hold, set.leases[at] as ManagedLease, originMs)),
+    );
+    await Promise.all(leases.map((tracked) => this.#holder.hold(tracked)));
+    await Promise.all(leases.map((tracked) => this.#holder.finish(tracked)));
+  }
+
+  #share(): Share | undefined {
+    const { shares } = this.#run.scenario;
+    return shares.length === 0 ? undefined : this.#random.pick(shares);
+  }
+
+  /** Records the start of a call for one name. */
+  #requested(name: string, { method, options, share, setSize }: Call): Hold {
+    const { observer } = this.#run;
+    const hold = { ...observer.hold(name, this.#client.name, this.#client.host), share };
+    observer.record(hold, {
+      operation: "acquire",
+      phase: "invoke",
+      ttlMs: options.ttlMs,
+      ...sharedAs(share),
+      ...(setSize && { setSize }),
+      detail: `${method} ${JSON.stringify({ ...options, signal: options.signal !== undefined })}`,
+    });
+    return hold;
+  }
+
+  #options(method: Method): Call["options"] {
     const random = this.#random;
     const { ttlsMs, ttlMsMax } = this.#run.scenario;
-    const waitMs = random.pick([undefined, 0, ttlMsMax * 0.2, ttlMsMax * 3]);
+    // A timeout would end a deadlock, so most sets have none.
+    const isUnlimited = method === "acquireAll" && random.chance(0.5);
+    const waitMs = isUnlimited
+      ? undefined
+      : random.pick([undefined, 0, ttlMsMax * 0.2, ttlMsMax * 3]);
     return {
       ttlMs: random.pick(ttlsMs),
       ...(method === "try" || waitMs === undefined ? {} : { waitMs }),

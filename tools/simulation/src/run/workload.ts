@@ -4,8 +4,9 @@ import { type AnyTopology, type Topology, topologies } from "./topology.ts";
  * - `random`: random calls, and faults at random times.
  * - `split-votes`: split votes of a quorum, each followed by failures of its members.
  * - `empty-restarts`: as `random`, on one Redis server that restarts without data and whose guard must keep locks exclusive.
+ * - `sets`: as `random`, but half of the calls request overlapping sets of names.
  */
-const workloads = ["random", "split-votes", "empty-restarts"] as const;
+const workloads = ["random", "split-votes", "empty-restarts", "sets"] as const;
 
 export type Workload = (typeof workloads)[number];
 
