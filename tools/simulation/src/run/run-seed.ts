@@ -39,6 +39,8 @@ const RECONNECT_MS = 3_000;
 const REST_MS = 100_000;
 /** A run with more events is considered an endless loop. */
 const EVENTS_MAX = 100_000;
+/** Sets wait longer, and on a quorum they poll meanwhile. */
+const SETS_EVENTS_MAX = 400_000;
 
 /** Runs one seed to completion. The same seed gives the same trace hash on any machine. */
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
@@ -178,10 +180,11 @@ class SeedRun {
   async #isDeadlocked(aheadMsMax: number): Promise<boolean> {
     const { observer, world } = this.#run;
     const endNs = world.nowNs + nsOf(FINISH_MS_MAX);
-    while (!this.#isWorkOver() && world.nowNs < endNs) {
+    while (world.nowNs < endNs) {
       const { length } = observer.history;
       await this.#until(this.#calmMs + this.#progressMs + aheadMsMax, () => this.#isWorkOver());
-      if (observer.history.length === length) return !this.#isWorkOver();
+      if (this.#isWorkOver() || this.#isStorm) return false;
+      if (observer.history.length === length) return true;
     }
     return false;
   }
@@ -310,14 +313,20 @@ class SeedRun {
       isPast = true;
     });
     await world.run({
-      isOver: () => isPast || isOver() || world.scheduler.eventCount > EVENTS_MAX,
+      isOver: () => isPast || isOver() || this.#isStorm,
       settled: () => observer.settled(),
       threw: (error) => observer.violate("error", describeError(error)),
     });
     end.isCancelled = true;
-    if (world.scheduler.eventCount > EVENTS_MAX) {
-      observer.violate("storm", `more than ${EVENTS_MAX} events in ${world.nowNs / NS_PER_MS} ms`);
-    }
+    if (!this.#isStorm) return;
+    const { eventCount } = world.scheduler;
+    observer.violate("storm", `${eventCount} events in ${world.nowNs / NS_PER_MS} ms`);
+  }
+
+  get #isStorm(): boolean {
+    const { world, scenario } = this.#run;
+    const countMax = scenario.workload === "sets" ? SETS_EVENTS_MAX : EVENTS_MAX;
+    return world.scheduler.eventCount > countMax;
   }
 
   #checkHistory(): void {

@@ -99,7 +99,10 @@ export class Worker {
       this.#holder.listen(observer.granted(hold, set.leases[at] as ManagedLease, originMs)),
     );
     await Promise.all(leases.map((tracked) => this.#holder.hold(tracked)));
-    await Promise.all(leases.map((tracked) => this.#holder.finish(tracked)));
+    // Only one lease may be forgotten or transferred, or most large sets would keep the others waiting for a TTL.
+    await Promise.all(
+      leases.map((tracked, at) => this.#holder[at === 0 ? "finish" : "release"](tracked)),
+    );
   }
 
   #share(): Share | undefined {
