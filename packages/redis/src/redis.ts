@@ -6,7 +6,7 @@ import { topologyByUrl } from "./topology-by-url.ts";
 /**
  * Creates a lock provider for a Redis server, a Sentinel deployment or a Redis Cluster. It connects on first use.
  *
- * A failover, restart or eviction can delete a held lock, and the holder finds out only at its next renewal.
+ * A failover, a restart or some eviction policies can delete a held lock, and the holder finds out only at its next renewal.
  * `doctor()` reports the server settings that allow this.
  *
  * @example

@@ -3,6 +3,7 @@ import type { AcquireRequest, Grant } from "@holdfast/core/provider";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { redis } from "../src/index.ts";
+import { RECORD } from "./evicting-server.ts";
 import { type AnyRedis, faultOf, request, take } from "./requests.ts";
 
 const COUNT = 40;
@@ -18,6 +19,8 @@ afterAll(() => server.stop());
 
 beforeEach(async () => {
   await server.command("FLUSHALL");
+  // Keeps the scripts from reading the eviction policy, which they otherwise do once a second.
+  await server.command("SET", RECORD, "", "PX", 600_000);
 });
 
 function requests(prefix: string, more: Partial<AcquireRequest> = {}): AcquireRequest[] {
@@ -65,8 +68,32 @@ test("the batches of several clients run one command per free lock", async () =>
   const { result, calls } = await counted(() =>
     Promise.all(providers.map((provider, at) => takeEach(provider, requests(`n${at}`)))),
   );
-  expect(calls).toEqual({ evalsha: 3, exists: 3, mget: 3, time: 3, set: 3 * (COUNT + 1) });
+  expect(calls).toEqual({ evalsha: 3, pttl: 3, exists: 3, mget: 3, time: 3, set: 3 * (COUNT + 1) });
   expectRising(result.sort(([a], [b]) => Number(a?.fencingToken) - Number(b?.fencingToken)).flat());
+});
+
+test("on a server that can evict, a batch adds one command per free lock, and changes the record once", async () => {
+  await server.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+  onTestFinished(
+    async () => void (await server.command("CONFIG", "SET", "maxmemory-policy", "noeviction")),
+  );
+  await server.command("DEL", RECORD);
+  const provider = await busyProvider();
+  await take(provider, request("held", { ttlMs: 600_000 }));
+  await takeEach(provider, requests("again"));
+  const some = requests("n");
+  const taken = await counted(() => takeEach(provider, some));
+  expect(taken.calls).toMatchObject({ evalsha: 1, zrank: COUNT, zadd: 1, time: 1, set: COUNT + 1 });
+  const released = await counted(() => releaseEach(provider, some));
+  expect(released.calls).toEqual({
+    evalsha: 1,
+    pttl: 1,
+    zscore: 1,
+    mget: 2,
+    exists: 1,
+    del: 1,
+    zrem: 1,
+  });
 });
 
 test.each([
@@ -100,7 +127,7 @@ test.each([{}, READ])("G-01 a batch grants nothing during a restart guard: %j", 
   await server.command("SET", "holdfast:fence", guard);
   const responses = await Promise.all(requests("n", more).map((each) => provider.tryAcquire(each)));
   for (const response of responses) expect(response).toMatchObject({ why: "abstaining" });
-  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+  expect(await server.command("KEYS", "*{*")).toEqual([]);
   expect(await server.command("GET", "holdfast:fence")).toBe(guard);
 });
 
@@ -118,14 +145,14 @@ test("a batch of readers enters with one ZADD, and costs one command per reader 
   expect(left.result).toEqual([...readers.map(() => "released"), "absent"]);
   expect(left.calls).toMatchObject({ evalsha: 1, zrem: COUNT + 1, del: 2, zrange: 2 });
   expect(left.calls).not.toHaveProperty("zscore");
-  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+  expect(await server.command("KEYS", "*{*")).toEqual([]);
 });
 
 test("the first permit of a name costs 9 commands, and its release 7", async () => {
   const provider = await busyProvider();
   const permits = requests("n", { share: { atMost: 3, units: 1 }, ttlMs: 60_000 });
-  const perPermit = ({ evalsha, time, ...calls }: Record<string, number>): number => {
-    expect([evalsha, time]).toEqual([1, 1]);
+  const perPermit = ({ evalsha, time, pttl, ...calls }: Record<string, number>): number => {
+    expect([evalsha, time, pttl]).toEqual([1, 1, 1]);
     return Object.values(calls).reduce((sum, count) => sum + count) / COUNT;
   };
   expect(perPermit((await counted(() => takeEach(provider, permits))).calls)).toBe(9);
@@ -133,7 +160,7 @@ test("the first permit of a name costs 9 commands, and its release 7", async () 
     expect(Math.ceil(Number(await server.command("PTTL", key)) / 30_000)).toBe(2);
   }
   expect(perPermit((await counted(() => releaseEach(provider, permits))).calls)).toBe(7);
-  expect(await server.command("KEYS", "*")).toEqual(["holdfast:fence"]);
+  expect(await server.command("KEYS", "*{*")).toEqual([]);
 });
 
 test("concurrent acquires of owned locks share one command", async () => {
@@ -142,7 +169,7 @@ test("concurrent acquires of owned locks share one command", async () => {
   const { calls } = await counted(() =>
     Promise.all(owned.map((lock) => lock.acquire({ ttlMs: 60_000 }))),
   );
-  expect(calls).toEqual({ evalsha: 1, exists: 1, mget: 1, time: 1, set: COUNT + 1 });
+  expect(calls).toEqual({ evalsha: 1, pttl: 1, exists: 1, mget: 1, time: 1, set: COUNT + 1 });
 });
 
 test("a batch that is resent after NOSCRIPT omits the aborted acquire of an owner", async () => {

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { redis } from "../src/index.ts";
 import { ACQUIRE } from "../src/protocol/scripts.ts";
 import { type DriverClient, drivers, ioredis6 } from "./drivers.ts";
+import { RECORD } from "./evicting-server.ts";
 import { type AnyRedis, faultOf, releaseLock, request, take } from "./requests.ts";
 
 let server: RedisServer;
@@ -216,7 +217,10 @@ describe.each(drivers)("one server through $name", (driver) => {
     await take(provider, doubtful);
     expect(await provider.release({ ...doubtful, inDoubt: true })).toBe("released");
     const keys = (await server.command("KEYS", "*")) as string[];
-    expect([...keys].sort()).toEqual(["holdfast:fence", `holdfast:{b}:t:${doubtful.holderId}`]);
+    expect(keys.filter((key) => key !== RECORD).sort()).toEqual([
+      "holdfast:fence",
+      `holdfast:{b}:t:${doubtful.holderId}`,
+    ]);
   });
 
   test("an aborted call sends nothing, and an abort in flight rejects with an unknown outcome", async () => {

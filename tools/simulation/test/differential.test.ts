@@ -77,10 +77,10 @@ describe("the simulated server", () => {
     expect(compared).toContain(0);
   });
 
-  test("reports run_id and uptime in a real server's format", async () => {
+  test("reports run_id, uptime and the eviction policy in a real server's format", async () => {
     const simulated = new SimulatedRedis({ nowUs: () => 0, runId: "run" });
     const words = String(simulated.execute(["INFO", "server"])).matchAll(/^\w+(?=:)/gm);
-    const real = String(await server.command("INFO", "server"));
+    const real = String(await server.command("INFO"));
     for (const [word] of words) expect(real).toMatch(new RegExp(`^${word}:\\w+\\r$`, "m"));
   });
 });

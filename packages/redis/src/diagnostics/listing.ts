@@ -2,7 +2,9 @@ import type { LockState } from "@holdfast/core/provider";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Runner } from "../locks/runner.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
+import { RECORD_SUFFIX } from "../protocol/record.ts";
 import { listOf, textOf } from "../protocol/reply.ts";
+import { evalInFull, script } from "../protocol/script.ts";
 import { aclPattern } from "./acl-line.ts";
 
 interface ListingParts {
@@ -17,6 +19,25 @@ const SCAN_COUNT = "1000";
 const INSPECTIONS_MAX = 100;
 /** The cursor that starts a scan, and that the server returns at its end. */
 const START = "0";
+/** More than the members that one script can add with the same score, so that each page ends at a later score. */
+const RECORD_PAGE_COUNT = 2_000;
+
+/**
+ * Reads a page of the record of held locks, because SCAN does not find a lock that is evicted. Returns the score at which the
+ * next page starts, or '', followed by the locks' keys without the provider's prefix.
+ *
+ * KEYS: fence. ARGV: the first score, and the start of the wanted keys.
+ */
+const RECORDED = script(`
+local record, prefixLength, reply = KEYS[1] .. '${RECORD_SUFFIX}', #KEYS[1] - #'fence', {''}
+if redis.pcall('PTTL', record) ~= -1 then return reply end
+local scored = redis.pcall('ZRANGE', record, ARGV[1], '+inf', 'BYSCORE', 'LIMIT', 0, ${RECORD_PAGE_COUNT}, 'WITHSCORES')
+if #scored == ${2 * RECORD_PAGE_COUNT} then reply[1] = scored[#scored] end
+for i = 1, #scored, 2 do
+  local rest = string.match(scored[i], '^%Z+$', prefixLength + 1)
+  if rest and string.sub(rest, 1, #ARGV[2]) == ARGV[2] then reply[#reply + 1] = rest end
+end
+return reply`);
 
 /** Lists the held locks of every master. */
 export async function* listHeld(
@@ -26,7 +47,7 @@ export async function* listHeld(
   // SCAN can return a key more than once.
   const seen = new Set<string>();
   for (const server of await runner.servers()) {
-    for await (const keys of scan(server, keyspace, prefix)) {
+    for await (const keys of candidates(server, keyspace, prefix)) {
       const found = new Set(keys.flatMap((key) => keyspace.nameOf(key) ?? []));
       const names = [...found].filter((name) => !seen.has(name));
       for (const name of names) seen.add(name);
@@ -39,6 +60,26 @@ export async function* listHeld(
 }
 
 /** Yields pages of the keys that may be locks with this name prefix. */
+async function* candidates(
+  server: CommandRunner,
+  keyspace: Keyspace,
+  prefix: string,
+): AsyncIterable<readonly string[]> {
+  yield* scan(server, keyspace, prefix);
+  if (keyspace.hasOwnFences || keyspace.foreignPrefix !== undefined) return;
+  const start = keyspace.lockStart(prefix);
+  const { length } = keyspace.prefix;
+  for (let from = "0"; from !== "";) {
+    const command = evalInFull(RECORDED, "1", keyspace.serverFence, from, start.slice(length));
+    const [next = "", ...rests] = await server.run({
+      command,
+      decode: ({ reply }) => listOf(reply).map(textOf),
+    });
+    yield rests.map((rest) => keyspace.prefix + rest);
+    from = next;
+  }
+}
+
 async function* scan(
   server: CommandRunner,
   keyspace: Keyspace,

@@ -1,7 +1,7 @@
 import type { RedisServer, RespClient } from "@holdfast/test-servers";
 
 /** The only keys that may remain without a TTL. */
-const PERMANENT = ["holdfast:fence", "holdfast:run"];
+const PERMANENT = ["holdfast:fence", "holdfast:fence:held", "holdfast:run"];
 /** Fencing counters, quorum member markers and tombstones, which may remain until they expire. */
 const EXPIRING = /^holdfast:(?:turn:)?(?:fence|member|\{[^}]*\}:(?:f|t:.*))$/;
 const SCAN_COUNT = 2_000;

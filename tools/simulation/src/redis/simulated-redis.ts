@@ -150,7 +150,7 @@ export class SimulatedRedis {
   /** Like Redis, this truncates both times to seconds before subtracting them. */
   #info(): string {
     const uptimeS = secondsOf(this.#keyspace.nowUs) - secondsOf(this.#startedUs);
-    return `# Server\r\nrun_id:${this.#runId}\r\nuptime_in_seconds:${uptimeS}\r\n`;
+    return `# Server\r\nrun_id:${this.#runId}\r\nuptime_in_seconds:${uptimeS}\r\nmaxmemory_policy:noeviction\r\n`;
   }
 }
 

@@ -6,22 +6,31 @@ import type { ServerAddress } from "../harness/launch-plan.ts";
 /** Returns the command that the server receives instead, or an error that the client receives. The name is in upper case. */
 export type Rewrite = (command: readonly string[]) => readonly string[] | Error;
 
+const SKIP_REPLY = ["CLIENT", "REPLY", "SKIP"];
+
 export interface RewritingProxy extends ServerAddress, AsyncDisposable {
   readonly url: string;
 }
 
-/** Starts a proxy that changes or rejects commands, to imitate the restrictions of a hosted service. */
+/**
+ * Starts a proxy that changes or rejects commands, to imitate the restrictions of a hosted service. The commands of `prelude`
+ * run directly before every script, without replies.
+ */
 export async function startRewritingProxy(
   target: ServerAddress,
   rewrite: Rewrite,
+  prelude: readonly (readonly string[])[] = [],
 ): Promise<RewritingProxy> {
+  const beforeScript = prelude.map((each) => encode(SKIP_REPLY) + encode(each)).join("");
   const clients: Socket[] = [];
   const proxy = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: target.host, port: target.port, noDelay: true });
     clients.push(client);
     const parser = new RedisParser({
-      returnReply: ([name = "", ...operands]: string[]) =>
-        server.write(encode(rewrite([name.toUpperCase(), ...operands]))),
+      returnReply: ([name = "", ...operands]: string[]) => {
+        const command = encode(rewrite([name.toUpperCase(), ...operands]));
+        server.write(/^eval/i.test(name) ? beforeScript + command : command);
+      },
       returnError: () => client.destroy(),
     });
     client.on("error", () => {}).on("close", () => server.destroy());

@@ -1,0 +1,113 @@
+import { LockError } from "@holdfast/core";
+import type { Finding } from "@holdfast/core/provider";
+import type { CommandRunner } from "../locks/command-runner.ts";
+import type { Keyspace } from "../protocol/keyspace.ts";
+import { CAPACITY, IS_CURRENT, RECORD_SUFFIX, SERVER } from "../protocol/record.ts";
+import { textOf } from "../protocol/reply.ts";
+import { evalInFull, script } from "../protocol/script.ts";
+
+type Info = ReadonlyMap<string, string>;
+
+interface EvictionParts {
+  readonly runner: CommandRunner;
+  readonly keyspace: Keyspace;
+  readonly isMember: boolean;
+}
+
+/** The share of its limit from which a server or a record counts as full. */
+const FULL_SHARE = 0.9;
+
+/** Returns 'denied', 'off', 'full', or '' if the record works or the next lock will create it. KEYS: fence. */
+const RECORD_STATE = script(`
+local record = KEYS[1] .. '${RECORD_SUFFIX}'
+${SERVER}
+local state = try('PTTL', record)
+if state == -2 then return '' end
+if type(state) ~= 'number' then return 'denied' end
+local counter = call('GET', KEYS[1])
+if state >= 0 or not (${IS_CURRENT}) then return 'off' end
+local count = call('ZCARD', record)
+${CAPACITY}
+return count >= capacity * ${FULL_SHARE} and 'full' or ''`);
+
+const UNKNOWN_POLICY: Finding = {
+  severity: "warning",
+  what: "the server does not report its maxmemory-policy, so it may evict a lock while it is held",
+  remedy:
+    "check in the service's settings that the policy is noeviction or, on a single server, volatile-*. Otherwise, use a dedicated server for locks",
+};
+
+const DEDICATE =
+  "use a dedicated server for locks. If this server is not a cache, you can instead run CONFIG SET maxmemory-policy noeviction. A full server then refuses every client's writes";
+
+/** Every lock has a TTL, so every policy but `noeviction` can evict it. Only under `volatile-*` is the record itself safe. */
+export async function evictionFindings(
+  info: Info,
+  parts: EvictionParts,
+): Promise<readonly Finding[]> {
+  const policy = info.get("maxmemory_policy");
+  if (policy === undefined) return [UNKNOWN_POLICY];
+  if (policy === "noeviction") return memoryFindings(info);
+  const gap = policy.startsWith("volatile-") ? await gapOf(parts) : { cause: "", remedy: DEDICATE };
+  if (gap === undefined) return [];
+  const what = `maxmemory-policy is ${policy}${gap.cause}: a lock can be evicted while it is held`;
+  return [{ severity: "error", what, remedy: gap.remedy }];
+}
+
+/** Returns why the record of held locks does not protect every lock, or undefined if it does. */
+async function gapOf({
+  runner,
+  keyspace,
+  isMember,
+}: EvictionParts): Promise<{ readonly cause: string; readonly remedy: string } | undefined> {
+  if (isMember || keyspace.hasOwnFences) return { cause: "", remedy: DEDICATE };
+  if (!keyspace.record.isRecording) {
+    const option = keyspace.foreignPrefix === undefined ? "fencing: false" : "lockPrefix";
+    return {
+      cause: `, and locks are not recorded with ${option}`,
+      remedy: `remove that option, or ${DEDICATE}`,
+    };
+  }
+  const command = evalInFull(RECORD_STATE, "1", keyspace.serverFence);
+  const state = await runner
+    .run({ command, decode: ({ reply }) => textOf(reply) })
+    .catch((error: unknown) => {
+      if (LockError.is(error) && error.code === "BACKEND_REJECTED") return "denied";
+      throw error;
+    });
+  switch (state) {
+    case "denied":
+      return {
+        cause: ", and scripts may not use the record of held locks",
+        remedy: `let scripts read and write the key ${keyspace.serverFence}${RECORD_SUFFIX}, which they do not declare, or ${DEDICATE}`,
+      };
+    case "off":
+      return {
+        cause: ", and the record of held locks is off",
+        remedy:
+          "upgrade every process that takes locks with this prefix to Holdfast 3.1 or later, and give it the documented permissions. The record resumes about 10 s after the last lock or renewal of any other process",
+      };
+    case "full":
+      return {
+        cause: ", and the record of held locks has reached its bound, a tenth of maxmemory",
+        remedy:
+          "hold fewer locks at once, for example with a shorter everyMs. Otherwise, raise maxmemory if the host has free memory, or use a dedicated server for locks",
+      };
+    default:
+      return undefined;
+  }
+}
+
+/** A `maxmemory` of 0 is no limit. The buffers for replicas and the AOF do not count towards it. */
+function memoryFindings(info: Info): readonly Finding[] {
+  const bytes = (field: string): number => Number(info.get(field) ?? 0);
+  const share = (bytes("used_memory") - bytes("mem_not_counted_for_evict")) / bytes("maxmemory");
+  if (!Number.isFinite(share) || share < FULL_SHARE) return [];
+  return [
+    {
+      severity: "warning",
+      what: `the server uses ${Math.floor(share * 100)}% of maxmemory: a full server refuses new locks`,
+      remedy: "raise maxmemory if the host has free memory, or use a dedicated server for locks",
+    },
+  ];
+}

@@ -1,0 +1,99 @@
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import type * as Config from "../../packages/config/dist/index.js";
+import type * as Core from "../../packages/core/dist/index.js";
+import {
+  evictAll,
+  recordedLocks,
+  startEvicting,
+} from "../../packages/redis/test/evicting-server.ts";
+import { type RedisServer, until } from "../../tools/test-servers/src/index.ts";
+import { Installations, PREVIOUS, type Version } from "./installations.ts";
+
+interface Sample {
+  readonly recordedAtMs: number;
+  readonly ticket: string;
+  readonly strings: Readonly<Record<string, string>>;
+  readonly sortedSets: Readonly<Record<string, readonly (readonly [string, string])[]>>;
+}
+
+const LONG = { ttlMs: 600_000 };
+const installations = new Installations();
+let server: RedisServer;
+
+beforeEach(async () => {
+  server = await startEvicting();
+  await server.command("SET", "page", "", "EX", 100);
+  await evictAll(server);
+  return () => server.stop();
+});
+
+afterAll(() => installations.remove());
+
+async function open(version: Version): Promise<Core.LockManager> {
+  const require = createRequire(path.join(installations.folderOf(version), "program.js"));
+  const { connectLocks }: typeof Config = require("holdfast");
+  const locks = await connectLocks(server.url);
+  onTestFinished(async () => void (await locks.close()));
+  return locks;
+}
+
+test("a stored record restores its evicted locks", async () => {
+  // The keys that remained after the eviction of locks with a TTL of ten minutes. Never update the sample.
+  const { recordedAtMs, ticket, strings, sortedSets }: Sample = JSON.parse(
+    readFileSync(new URL("stored/redis-record.json", import.meta.url), "utf8"),
+  );
+  for (const [key, value] of Object.entries(strings)) await server.command("SET", key, value);
+  for (const [key, members] of Object.entries(sortedSets)) {
+    // Permits are scored in milliseconds, and entries in microseconds.
+    const shift = (Date.now() - recordedAtMs) * (key.endsWith(":s") ? 1 : 1_000);
+    for (const [member, score] of members) {
+      await server.command("ZADD", key, Number(score) > 0 ? Number(score) + shift : score, member);
+    }
+  }
+  const locks = await open("current");
+  expect(await locks.inspect("cart")).toMatchObject({ held: true, description: "checkout" });
+  expect(await locks.once("job", () => {}, { everyMs: 600_000 })).toMatchObject({ ran: false });
+  expect(await locks.tryAcquire("partner", { atMost: 2 })).toBeUndefined();
+  expect(await locks.owned("cart", "first").release()).toBe("released");
+  expect(await (await locks.adopt(ticket)).release()).toBe("released");
+});
+
+test(`G-01 a lock that ${PREVIOUS} has ended and granted again is not restored`, async () => {
+  const [previous, current] = [await open(PREVIOUS), await open("current")];
+  await current.owned("cart", "first").acquire(LONG);
+  const ticket = await (await current.acquire("deploy", LONG)).detach();
+  await previous.owned("cart", "first").release();
+  await previous.owned("cart", "second").acquire(LONG);
+  await (await previous.adopt(ticket)).release();
+  await evictAll(server);
+  const lost = { code: "LEASE_LOST" };
+  await expect(current.owned("cart", "first").extend(600_000)).rejects.toMatchObject(lost);
+  await expect(current.adopt(ticket)).rejects.toMatchObject(lost);
+});
+
+test.each([{}, { shared: true }])(
+  `a lock that was handed to a waiter of ${PREVIOUS} is free after its release: %j`,
+  async (options) => {
+    const [previous, current] = [await open(PREVIOUS), await open("current")];
+    const lease = await current.acquire("a");
+    const waiting = previous.using("a", () => {}, options);
+    await until("the call waits", async () => (await current.inspect("a")).waiters === 1);
+    await lease.release();
+    await waiting;
+    expect(await recordedLocks(server)).toEqual([]);
+    expect((await current.inspect("a")).held).toBe(false);
+  },
+);
+
+test(`after a rollback, ${PREVIOUS} honors recorded permits and gives them a TTL`, async () => {
+  const [previous, current] = [await open(PREVIOUS), await open("current")];
+  const ticket = await (await current.acquire("a", { atMost: 2, units: 2, ...LONG })).detach();
+  expect(await previous.tryAcquire("a", { atMost: 2 })).toBeUndefined();
+  const lease = await previous.adopt(ticket);
+  expect(await server.command("PTTL", "holdfast:{a}:s")).toBeGreaterThan(0);
+  await lease.release();
+  expect((await current.inspect("a")).held).toBe(false);
+});
