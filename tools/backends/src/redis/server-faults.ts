@@ -182,21 +182,4 @@ export const redisServerFaults: readonly Fault<Deployment<RedisServer>>[] = [
       await server.command("DEL", key);
     },
   },
-  {
-    id: "locks-evicted",
-    about: "the server reaches maxmemory under the volatile-random policy",
-    leftOut: "any policy other than noeviction can evict a held lock",
-    async inflict(scene) {
-      const { server } = anyMember(scene);
-      const limit = async (policy: string, bytes: number): Promise<void> => {
-        await server.command("CONFIG", "SET", "maxmemory-policy", policy);
-        await server.command("CONFIG", "SET", "maxmemory", bytes);
-      };
-      await breakFor(scene, {
-        lastMs: scene.random.between(0.1, 0.5) * scene.ttlMsMax,
-        begin: () => limit("volatile-random", 1),
-        end: () => limit("noeviction", 0),
-      });
-    },
-  },
 ];

@@ -1,5 +1,6 @@
 import { type RedisServer, serverKinds, until } from "@holdfast/test-servers";
 import { type BackendFixture, type Deployment, urlPerHost } from "../fixture.ts";
+import { locksEvicted } from "../redis/eviction-fault.ts";
 import { redisServerFaults } from "../redis/server-faults.ts";
 import { alternateDrivers, startIndependent } from "../redis/setup.ts";
 import { redlockBench } from "./bench.ts";
@@ -30,7 +31,11 @@ export const fixture: BackendFixture<Deployment<RedisServer>> = {
   bench: redlockBench,
   chaos: {
     about: "three independent Redis servers",
-    faults: [...redisServerFaults, ...quorumFaults],
+    faults: [
+      ...redisServerFaults,
+      { ...locksEvicted, leftOut: "the members of a quorum keep no record of their held locks" },
+      ...quorumFaults,
+    ],
     skips: { "server-clock-back": "member-clock-astray covers it" },
     brokenLinkCountMax: 1,
     ttlsMs: CHAOS_TTLS_MS,
