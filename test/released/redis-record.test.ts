@@ -14,7 +14,7 @@ import { Installations, PREVIOUS, type Version } from "./installations.ts";
 
 interface Sample {
   readonly recordedAtMs: number;
-  readonly ticket: string;
+  readonly ticket: Core.Ticket;
   readonly strings: Readonly<Record<string, string>>;
   readonly sortedSets: Readonly<Record<string, readonly (readonly [string, string])[]>>;
 }

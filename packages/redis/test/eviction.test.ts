@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { type RedisOptions, redis } from "../src/index.ts";
 import { drivers } from "./drivers.ts";
 import { evictAll, RECORD, recordedLocks, startEvicting } from "./evicting-server.ts";
-import { releaseLock, request, take } from "./requests.ts";
+import { namesOf, releaseLock, request, take } from "./requests.ts";
 
 const LONG = { ttlMs: 600_000 };
 const PERMIT = { share: { atMost: 2, units: 2 }, ...LONG };
@@ -103,8 +103,7 @@ describe("an evicted lock", () => {
     await using locks = createLocks({ provider: redis({ client: opened.client }) });
     for (const name of ["a}%", "ab", "b"]) await locks.owned(name, "first").acquire(LONG);
     await evictAll(server);
-    const listed = await Array.fromAsync(locks.list({ prefix: "a" }), ({ name }) => name);
-    expect(listed.sort()).toEqual(["ab", "a}%"]);
+    expect(await namesOf(locks, "a")).toEqual(["ab", "a}%"]);
     expect(await locks.tryAcquire("b")).toBeUndefined();
   });
 
@@ -116,7 +115,7 @@ describe("an evicted lock", () => {
     );
     await evictAll(server);
     await server.command("CONFIG", "SET", "maxmemory", "1gb");
-    expect(await Array.fromAsync(open().list())).toHaveLength(2_500);
+    expect(await namesOf(open())).toHaveLength(2_500);
   });
 
   test("is restored with its token, description, incarnation and deadline", async () => {
