@@ -362,11 +362,15 @@ describe("the record", () => {
 });
 
 describe("doctor", () => {
-  test("accepts a volatile policy, before and after the first lock", async () => {
-    expect(await evictionFindings({ url: urlOf("documented") })).toBe("");
+  test("only warns about a volatile policy, before and after the first lock", async () => {
+    expect(await evictionFindings({ url: urlOf("documented") })).toMatch(
+      /^warning: .*restores evicted/,
+    );
     expect(await server.command("DBSIZE")).toBe(0);
     await take(provider(), request("a"));
-    expect(await evictionFindings({ url: urlOf("documented") })).toBe("");
+    expect(await evictionFindings({ url: urlOf("documented") })).toMatch(
+      /^warning: .*restores evicted/,
+    );
   });
 
   test.each([

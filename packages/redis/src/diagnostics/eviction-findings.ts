@@ -49,9 +49,18 @@ export async function evictionFindings(
   if (policy === undefined) return [UNKNOWN_POLICY];
   if (policy === "noeviction") return memoryFindings(info);
   const gap = policy.startsWith("volatile-") ? await gapOf(parts) : { cause: "", remedy: DEDICATE };
-  if (gap === undefined) return [];
+  if (gap === undefined) return [restoring(policy)];
   const what = `maxmemory-policy is ${policy}${gap.cause}: a lock can be evicted while it is held`;
   return [{ severity: "error", what, remedy: gap.remedy }];
+}
+
+function restoring(policy: string): Finding {
+  return {
+    severity: "warning",
+    what: `maxmemory-policy is ${policy}: Holdfast restores evicted locks, but an evicted waiter can lose its position`,
+    remedy:
+      "end a lock with holdfast break, because DEL can be taken for an eviction. If waiters must keep their order, use a dedicated server for locks",
+  };
 }
 
 /** Returns why the record of held locks does not protect every lock, or undefined if it does. */
