@@ -77,7 +77,7 @@ test("G-04 a server that hides its checkpoints and WAL statistics gets the full 
     "managed",
     "pg_control_checkpoint(OUT redo_lsn pg_lsn) LANGUAGE plpgsql AS " +
       "$$ BEGIN RAISE 'not here' USING errcode = '0A000'; END $$; " +
-      "CREATE VIEW public.pg_stat_wal AS SELECT 1 / 0 AS wal_bytes",
+      "CREATE VIEW public.pg_stat_wal AS SELECT public.pg_control_checkpoint() - '0/0' AS wal_bytes",
   );
   await using provider = postgres({ connection });
   const before = await take(provider, request("a"));
@@ -85,6 +85,8 @@ test("G-04 a server that hides its checkpoints and WAL statistics gets the full 
   const { fencingToken = 0n } = await take(next, request("b"));
   // The provider cannot determine the required distance, so it advances the WAL by the full amount.
   expect(fencingToken - (before.fencingToken ?? 0n)).toBeGreaterThanOrEqual(1_048_576n);
+  // Only the holder's process knows the token, so the rejected statements have not undone its LISTEN.
+  expect(await provider.inspect("b")).toMatchObject({ fencingToken });
 });
 
 test("G-04 on a server that keeps only replicated WAL, no token is issued before a standby confirms it", async () => {

@@ -12,7 +12,7 @@ import type { PostgresSettings } from "../postgres-options.ts";
 import { faultAt, noAnswer } from "../protocol/classify-error.ts";
 import { AbandonedSessions } from "./abandoned-sessions.ts";
 import { FullServer } from "./full-server.ts";
-import { Session, StatementFault } from "./session.ts";
+import { Session, type SessionRequest, StatementFault } from "./session.ts";
 
 /** The shortest interval between a failed connection attempt and the next one. */
 const RETRY_MS = 100;
@@ -65,12 +65,12 @@ export class ConnectionBudget {
   }
 
   /** Opens a session. Rejects with a `LockError` whose outcome is `not-applied`. */
-  async open(validMs: number): Promise<Session> {
+  async open(request: SessionRequest): Promise<Session> {
     this.#openingCount += 1;
     try {
       while (this.#trial !== undefined) await this.#trial;
       const isHealthy = this.#failedAtMs === undefined && this.#abandoned.size === 0;
-      const session = await (isHealthy ? this.#connect(validMs) : this.#try(validMs));
+      const session = await (isHealthy ? this.#connect(request) : this.#try(request));
       this.#sessions.add(session);
       session.onEnd(({ reason }) => {
         if (reason !== "CLOSED") this.#brokenAtMs = this.#settings.clock.monotonicMs();
@@ -87,14 +87,14 @@ export class ConnectionBudget {
     await Promise.all(this.sessions.map((session) => session.close()));
   }
 
-  #try(validMs: number): Promise<Session> {
-    this.#trial = this.#connect(validMs).finally(() => {
+  #try(request: SessionRequest): Promise<Session> {
+    this.#trial = this.#connect(request).finally(() => {
       this.#trial = undefined;
     });
     return this.#trial;
   }
 
-  async #connect(validMs: number): Promise<Session> {
+  async #connect(request: SessionRequest): Promise<Session> {
     const { clock, connectTimeoutMs: limitMs, isPooled } = this.#settings;
     const { signal } = this.#closed;
     const failedAtMs = this.#failedAtMs ?? Number.NEGATIVE_INFINITY;
@@ -104,7 +104,7 @@ export class ConnectionBudget {
     try {
       if (signal.aborted) throw closedError("postgres");
       const probesPooler = isPooled && !this.#reconnectRule.wasConnected;
-      const options = { validMs, limitMs, probesPooler, signal };
+      const options = { ...request, limitMs, probesPooler, signal };
       const session = await Session.open(this.#settings, options);
       // A pooler limits the server's connections itself, and may have given the process to another client.
       if (!isPooled) this.#abandoned.watch(session);

@@ -1,4 +1,3 @@
-import { isStatementError } from "../protocol/severity.ts";
 import { LEAD_BYTES } from "../protocol/sql.ts";
 import type { PlainStatement } from "../protocol/statement.ts";
 import type { PostgresClient } from "./postgres-client.ts";
@@ -16,23 +15,33 @@ const MESSAGE_BYTES = 8_192;
 const MARGIN_BYTES = MESSAGE_BYTES;
 
 /** The WAL bytes written since the last checkpoint. All of them follow the last recovery, which ends with a checkpoint. */
-const SINCE_CHECKPOINT =
-  "SELECT pg_current_wal_insert_lsn() - redo_lsn FROM pg_control_checkpoint()";
-/** Crash recovery resets this counter; checkpoints and clean restarts do not. */
-const SINCE_STATISTICS_RESET = "SELECT wal_bytes FROM pg_stat_wal";
+const SINCE_CHECKPOINT = `SELECT set_config('holdfast.written', (pg_current_wal_insert_lsn() - redo_lsn)::text, true)
+  FROM pg_control_checkpoint()`;
+/**
+ * Crash recovery resets this counter; checkpoints and clean restarts do not. It is not read if {@link SINCE_CHECKPOINT}
+ * has found enough in the same transaction, because PostgreSQL 14 would wait for its statistics collector.
+ */
+const SINCE_STATISTICS_RESET = `SELECT wal_bytes FROM pg_stat_wal
+  WHERE coalesce(nullif(current_setting('holdfast.written', true), '')::numeric, 0) < ${LEAD_BYTES}`;
 /** The versions that have the counter and reset it after a crash. A later version might preserve it. */
 const STATISTICS_VERSIONS = { from: 140_000, below: 190_000 };
 
-/** Returns the statement to run before the session's first token, or undefined if none is needed. Writes nothing. */
+/** The queries for lower bounds on the WAL bytes written since the last recovery. Managed servers may reject them. */
+export function writtenBytesTexts(versionNumber: number): readonly string[] {
+  const { from, below } = STATISTICS_VERSIONS;
+  const hasStatistics = versionNumber >= from && versionNumber < below;
+  return hasStatistics ? [SINCE_CHECKPOINT, SINCE_STATISTICS_RESET] : [SINCE_CHECKPOINT];
+}
+
+/**
+ * Returns the statement to run before the session's first token, or undefined if none is needed. `bounds` are the
+ * results of {@link writtenBytesTexts}. Writes nothing.
+ */
 export async function planPadding(
   client: PostgresClient,
-  versionNumber: number,
+  bounds: readonly unknown[],
 ): Promise<PlainStatement | undefined> {
-  const { from, below } = STATISTICS_VERSIONS;
-  let writtenBytes = await lowerBound(client, SINCE_CHECKPOINT);
-  if (writtenBytes < LEAD_BYTES && versionNumber >= from && versionNumber < below) {
-    writtenBytes = Math.max(writtenBytes, await lowerBound(client, SINCE_STATISTICS_RESET));
-  }
+  const writtenBytes = Math.max(0, ...bounds.map((bound) => Number(bound ?? 0)));
   if (writtenBytes >= LEAD_BYTES) return undefined;
   const position = "(pg_current_wal_insert_lsn() - '0/0'::pg_lsn)";
   const current = await queryValue(client, `SELECT ${position}::text`);
@@ -42,15 +51,4 @@ export async function planPadding(
     THEN pg_logical_emit_message(false, 'holdfast', repeat(' ', ${MESSAGE_BYTES})) END)
     FROM generate_series(1, ${(LEAD_BYTES + MARGIN_BYTES) / MESSAGE_BYTES})`;
   return { text, rowMode: "array" };
-}
-
-/** Reads a lower bound on the WAL bytes written since the last recovery. */
-async function lowerBound(client: PostgresClient, text: string): Promise<number> {
-  try {
-    return Number((await queryValue(client, text)) ?? 0);
-  } catch (error) {
-    // Managed servers may restrict or lack either source.
-    if (isStatementError(error)) return 0;
-    throw error;
-  }
 }

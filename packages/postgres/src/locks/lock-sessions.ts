@@ -24,6 +24,8 @@ interface Host {
   isNeeded(): boolean;
   /** Whether a caller relies on a lock of this session. A lock that is being released does not count. */
   hasHolders(session: Session): boolean;
+  /** The LISTEN commands that each new session runs. */
+  listenText(): string;
   /** Called for each new session before it is used. */
   opened(session: Session, validMs: () => number): void;
 }
@@ -255,8 +257,8 @@ export class LockSessions {
   }
 
   async #opened(classMs: number): Promise<LockSession> {
-    const { budget, settings, answers, isNeeded, opened } = this.#host;
-    const session = await budget.open(classMs);
+    const { budget, settings, answers, isNeeded, listenText, opened } = this.#host;
+    const session = await budget.open({ validMs: classMs, listen: listenText() });
     const isOpen = (wanted: Wanted, sharer: LockSession): Promise<boolean> =>
       this.#isOpenCoalesced(wanted, sharer);
     const lock = new LockSession(session, settings, {

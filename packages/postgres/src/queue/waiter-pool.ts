@@ -184,7 +184,7 @@ export class WaiterPool {
     this.#openingCount += 1;
     try {
       // Setting the idle timeout on connect lets the server end the session if this process stalls.
-      const session = await budget.open(first.classMs);
+      const session = await budget.open({ validMs: first.classMs });
       const freed = (waiter: WaiterSession): void => this.#freed(waiter);
       const own = { clock, sessions, commandTimeoutMs, freed };
       const waiter = new WaiterSession(session, first.classMs, own);
