@@ -19,7 +19,12 @@ test.each([
   [["0.01ms"]],
   [["1ms", "--latency", "2ms"]],
 ])("--latency %j is rejected with the accepted form", (values) => {
-  expect(() => parseRun(["--latency", ...values])).toThrow("from 0.1ms to 100ms with its unit");
+  expect(() => parseRun(["--latency", ...values])).toThrow("from 0.1ms to 100ms");
+});
+
+test("only a number without a unit gets the advice to add one", () => {
+  expect(() => parseRun(["--latency", "2"])).toThrow("100ms with its unit, such as 20ms, not 2");
+  expect(() => parseRun(["--latency", "101ms"])).toThrow('100ms, such as 20ms, not "101ms"');
 });
 
 test.each([

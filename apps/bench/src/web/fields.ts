@@ -51,6 +51,7 @@ export function fieldFlags(
     if (text === "" || (flag === "hot" && text === String(usual))) return [];
     // The parser would take it for a misplaced --url.
     if (text.includes("://")) throw new UsageError(`--${flag} takes a number`);
-    return `--${flag}=${text}${isTime && /^[\d.]+$/.test(text) ? "ms" : ""}`;
+    // Any other text passes unchanged, so that an error quotes what was typed.
+    return `--${flag}=${isTime && Number(text) >= 0 ? `${Number(text)}ms` : text}`;
   });
 }

@@ -74,3 +74,12 @@ test.each([[["production"]], [["redis"]], [["staging", "file:c"]], ["staging"], 
     );
   },
 );
+
+test.each(["1.2.3", ".", "1,5"])(
+  "the error for %j in a field of milliseconds quotes that text",
+  (hold) => {
+    expect(() => jobOf(flagsOf({ workload: { hold } }))).toThrow(
+      `60s, such as 20ms, not "${hold}"`,
+    );
+  },
+);
