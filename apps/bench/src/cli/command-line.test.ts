@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { strategies } from "@holdfast/backends/bench/strategies";
 import { UsageError } from "@holdfast/command-line";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { published } from "../../test/published.ts";
 import { scenarios } from "../scenarios/all.ts";
 import { parseRun as parse, parseCommandLine } from "./command-line.ts";
 import type { ScenarioRequest } from "./run-command.ts";
@@ -155,7 +156,7 @@ describe("accepted command lines", () => {
   });
 
   test("--compare compares one file with a new run, or two files with each other", () => {
-    const empty = { machine: {}, versions: {}, complete: true, notForGating: false, results: [] };
+    const empty = { ...published, results: [] };
     const file = join(folder, "old.json");
     writeFileSync(file, JSON.stringify(empty));
     expect(parseRun("--compare", file, "--gate")).toMatchObject({ compareWith: empty, gate: true });
@@ -173,7 +174,7 @@ describe("accepted command lines", () => {
   });
 
   test("--html renders a saved result with --from, and a new run otherwise", () => {
-    const empty = { machine: {}, versions: {}, complete: true, notForGating: false, results: [] };
+    const empty = { ...published, results: [] };
     const file = join(folder, "from.json");
     const html = join(folder, "page.html");
     writeFileSync(file, JSON.stringify(empty));
@@ -256,7 +257,7 @@ describe("invalid command lines", () => {
     [["--compare", join(tmpdir(), "no-such.json")], /--compare: .*no-such\.json: ENOENT/],
     [
       ["--compare", MANIFEST],
-      /package\.json is not a benchmark result: machine is not an object; create one with --json/,
+      /package\.json is not a benchmark result: machine is missing; create one with --json/,
     ],
     [
       ["--url", "redis://u:pw@one", "--destructive"],

@@ -3,11 +3,11 @@ import { html, type Markup } from "@holdfast/command-line/markup";
 import { reportBody } from "../report/html/report-body.ts";
 import { sectionOf } from "../report/html/section-markup.ts";
 import { workloadBody } from "../report/html/workload-body.ts";
-import { ResultError } from "../report/json/read-result.ts";
 import { comparisonOf } from "../report/sections/comparison-of.ts";
 import { startText } from "../report/sections/start-text.ts";
 import { BY_ID, BY_TITLE, pageNaming } from "../workload/naming.ts";
 import {
+  errorOf,
   isWorthShowing,
   PUBLISHED_IDS,
   type ResultStore,
@@ -49,7 +49,7 @@ export function resultPart(view: ResultView): Markup {
     const shown = withRunState(store.open(id), run);
     return html`${shownPart(shown, view)}${section(comparisonPart(shown, others, view))}`;
   } catch (error) {
-    return html`<h2 id="origin">No result</h2>${noticeOf("Cannot show this result", error)}${section()}`;
+    return html`<h2 id="origin">No result</h2>${noticeOf("Cannot show this result", errorOf(error, id))}${section()}`;
   }
 }
 
@@ -57,7 +57,8 @@ function shownPart({ id, report }: StoredResult, { token, run }: ResultView): Ma
   const version = report.versions["@holdfast/core"];
   const file = (kind: string): Markup =>
     html`<a href="/api/results/${id}.${kind}?token=${token}" download="holdfast-bench-${id}.${kind}">Download ${kind.toUpperCase()}</a>`;
-  const downloads = html`<p class="row">${file("json")} ${file("html")} <a href="#results">Compare with other results</a></p>`;
+  const downloads = html`<p class="row">${file("json")} ${file("html")} <a href="#results">Compare with other results</a></p>
+<p id="download-problem" role="alert"></p>`;
   return html`<h2 id="origin">${headingOf({ id, report }, run)}</h2>
 <p id="shown" data-id="${id}">Measured ${startText(report)} on ${counted(report.machine.cores, "core")} of ${report.machine.cpu}${version && `, with Holdfast ${version}`}.</p>
 ${"kind" in report ? workloadBody(report, downloads) : [downloads, reportBody(report)]}`;
@@ -104,12 +105,10 @@ function comparisonMarkup(
     return html`<p><small>The result above is “${isBefore ? "before" : "after"}”.</small></p>
 ${sectionOf(comparisonOf(before, after, isTitled ? BY_TITLE : BY_ID))}`;
   } catch (error) {
-    return noticeOf("Cannot compare", error);
+    return noticeOf("Cannot compare", errorOf(error, shown.id, otherId));
   }
 }
 
-/** Reading a result checks only its outline, so a file that was edited can still fail to render. */
-function noticeOf(what: string, error: unknown): Markup {
-  const why = error instanceof ResultError ? error.message : `the file is damaged (${error})`;
-  return html`<p class="notice" role="note">${what}: ${why}.</p>`;
+function noticeOf(what: string, { message }: Error): Markup {
+  return html`<p class="notice" role="note">${what}: ${message}.</p>`;
 }

@@ -97,3 +97,10 @@ export class ResultStore {
 }
 
 export class MissingResultError extends ResultError {}
+
+/** Explains why results cannot be shown. Reading a result does not check every field, so an edited file can still fail to render. */
+export function errorOf(error: unknown, ...ids: readonly string[]): ResultError {
+  if (error instanceof ResultError) return error;
+  const files = ids.map((id) => `${id}.json`).join(" or ");
+  return new ResultError(`${files} has a missing or invalid field`, { cause: error });
+}
