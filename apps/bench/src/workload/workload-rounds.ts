@@ -34,6 +34,7 @@ export class WorkloadRounds {
     this.#options = options;
     this.#entries = candidates.map((candidate, index) => ({
       strategyId: candidate.label.id,
+      group: candidate.label.group,
       probe: new Service(candidate, { ...options, namePrefix: `${options.namePrefix}${index}-` }),
       samples: [],
       failure: candidate.missing,

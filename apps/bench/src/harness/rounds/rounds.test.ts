@@ -8,6 +8,7 @@ import { type Participant, runRounds } from "./rounds.ts";
 function participant(strategyId: string, probe: Partial<Probe> = {}): Participant {
   return {
     strategyId,
+    group: strategyId.charAt(0),
     samples: [],
     failure: undefined,
     probe: {
@@ -18,22 +19,19 @@ function participant(strategyId: string, probe: Partial<Probe> = {}): Participan
   };
 }
 
-test("each round starts with a different strategy, and the warm-up is discarded", async () => {
-  const order: string[] = [];
+test("each round has a random order that keeps groups together, and the warm-up is discarded", async () => {
+  const participants = ["a1", "b1", "a2"].map((id) => participant(id));
+  const orders = new Set<string>();
   const measured: string[] = [];
-  const participants = ["a", "b", "c"].map((id) => participant(id));
   await runRounds(participants, {
-    rounds: 3,
+    rounds: 200,
     seconds: 0.01,
     signal: new AbortController().signal,
-    listener: {
-      onSlice: (id) => order.push(id),
-      onSample: (id, { x }) => measured.push(`${id}${x}`),
-    },
+    listener: { onSlice() {}, onSample: (id) => measured.push(id) },
+    onRound: () => orders.add(measured.splice(0).join(" ")),
   });
-  expect(measured.join("")).toBe("a1b1c1" + "b1c1a1" + "c1a1b1");
-  expect(order.join("")).toBe("abc" + "abc" + "bca" + "cab");
-  expect(participants.map(({ samples }) => samples.length)).toEqual([3, 3, 3]);
+  expect(orders).toEqual(new Set(["a1 a2 b1", "a2 a1 b1", "b1 a1 a2", "b1 a2 a1"]));
+  expect(participants.map(({ samples }) => samples.length)).toEqual([200, 200, 200]);
 });
 
 test("a failing strategy is dropped and the others continue", async () => {
@@ -52,9 +50,9 @@ test("a failing strategy is dropped and the others continue", async () => {
 test("an interrupted round is discarded for all strategies", async () => {
   const controller = new AbortController();
   const first = participant("a");
-  const second = participant("b", {
+  const second: Participant = participant("b", {
     measure: async () => {
-      if (first.samples.length === 3) controller.abort();
+      if (second.samples.length === 2) controller.abort();
       return { x: 2 };
     },
   });
@@ -88,15 +86,16 @@ test("concurrent strategies are all prepared, and then measured together with st
       measure: async () => {
         steps.push(`begin ${id}`);
         beganMs.push(performance.now() - startMs);
-        await vi.waitUntil(() => steps.includes("begin b"), 10_000);
+        await vi.waitUntil(() => beganMs.length === 2, 10_000);
         steps.push(`end ${id}`);
         return {};
       },
     }),
   );
   await runRounds(participants, { rounds: 1, seconds: 0, isConcurrent: true, ...unobserved });
-  expect(steps.slice(0, 4)).toEqual(["prepare a", "prepare b", "begin a", "begin b"]);
-  expect(steps.slice(4).sort()).toEqual(["end a", "end b"]);
+  expect(steps.map((step) => step.split(" ")[0]).join()).toBe(
+    "prepare,prepare,begin,begin,end,end",
+  );
   expect(beganMs[1]).toBeGreaterThan(40);
 });
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Probe, Sample, Scenario, Variant } from "../scenario.ts";
+import { shuffled } from "./shuffled.ts";
 import type { TimedEffort } from "./time-budget.ts";
 import { runTurns } from "./turns.ts";
 
@@ -11,10 +12,12 @@ const STAGGER_MS = 50;
 /** One strategy in an interleaved measurement. It gains one sample per round. */
 export interface Participant {
   readonly strategyId: string;
+  /** Participants that are compared with each other have the same group. */
+  readonly group: string;
   readonly probe: Probe;
   readonly samples: Sample[];
-  /** Set for a control, which measures this participant a second time to estimate noise. */
-  readonly controlOf?: Participant | undefined;
+  /** Set for a control, which measures a strategy a second time to estimate noise. */
+  readonly isControl?: boolean;
   /** The error that ended its measurement, if any. */
   failure: string | undefined;
 }
@@ -36,8 +39,8 @@ interface RoundsOptions extends TimedEffort {
 }
 
 /**
- * Measures all participants once per round. The order rotates, so that no participant always runs first. If the signal
- * aborts, the unfinished round is discarded for all participants, because its ratios would be incomplete.
+ * Measures all participants once per round. If the signal aborts, the unfinished round is discarded for all participants,
+ * because its ratios would be incomplete.
  */
 export async function runRounds(
   participants: readonly Participant[],
@@ -50,7 +53,7 @@ export async function runRounds(
   });
   for (let round = 0; round < rounds; round += 1) {
     const beganMs = performance.now();
-    await runRound(rotated(participants, round), options);
+    await runRound(shuffledInGroups(participants), options);
     if (signal.aborted) {
       for (const { samples } of participants) samples.length = Math.min(samples.length, round);
       return;
@@ -67,10 +70,10 @@ async function runRound(
 ): Promise<void> {
   const { seconds, isConcurrent, signal, listener } = options;
   const prepare = async ({ probe }: Participant) => await probe.prepare?.(seconds);
-  const sample = async ({ strategyId, probe, samples, controlOf }: Participant): Promise<void> => {
+  const sample = async ({ strategyId, probe, samples, isControl }: Participant): Promise<void> => {
     const values = finiteValuesIn(await probe.measure(seconds));
     samples.push(values);
-    if (controlOf === undefined) listener.onSample(strategyId, values);
+    if (!isControl) listener.onSample(strategyId, values);
   };
   const measure = (participant: Participant): Promise<void> => {
     listener.onSlice(participant.strategyId);
@@ -141,9 +144,10 @@ async function ifActive<Value>(
   }
 }
 
-function rotated<Item>(items: readonly Item[], by: number): readonly Item[] {
-  const start = items.length === 0 ? 0 : by % items.length;
-  return [...items.slice(start), ...items.slice(0, start)];
+/** No participant always follows the same other one. A group stays together, because a machine's speed changes within seconds. */
+function shuffledInGroups(participants: readonly Participant[]): readonly Participant[] {
+  const groups = Map.groupBy(participants, ({ group }) => group);
+  return shuffled([...groups.values()]).flatMap(shuffled);
 }
 
 function finiteValuesIn(found: Awaited<ReturnType<Probe["measure"]>>): Sample {

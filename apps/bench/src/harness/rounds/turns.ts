@@ -1,3 +1,5 @@
+import { shuffled } from "./shuffled.ts";
+
 /**
  * A machine's speed changes within seconds. Turns of this length let both sides of a ratio run at the same speed, and
  * their sum still includes garbage collection.
@@ -21,11 +23,4 @@ export async function runTurns<Item>(
       else remaining.set(item, secondsLeft - took);
     }
   }
-}
-
-function shuffled<Item>(items: readonly Item[]): readonly Item[] {
-  return items
-    .map((item) => ({ item, key: Math.random() }))
-    .toSorted((a, b) => a.key - b.key)
-    .map(({ item }) => item);
 }

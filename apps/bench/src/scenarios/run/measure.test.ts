@@ -1,7 +1,10 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { strategies as realStrategies } from "@holdfast/backends/bench/strategies";
 import { NO_ABILITIES, type Strategy } from "@holdfast/backends/bench/strategy";
 import { expect, test } from "vitest";
 import { planItems } from "../../harness/rounds/plan.ts";
 import type { Probe, Scenario } from "../../harness/scenario.ts";
+import { uncontended } from "../uncontended.ts";
 import { type Measured, measure } from "./measure.ts";
 
 function strategy(id: string): Strategy {
@@ -63,6 +66,68 @@ test.each([
     onPartialResult() {},
   });
   expect(noise.map(({ strategy }) => strategy)).toEqual([control, control]);
+});
+
+const compared = {
+  ...failing,
+  metrics: [{ id: "m", title: "m", kind: "us", compared: true }],
+} as const;
+
+function measured(
+  scenario: Scenario,
+  strategies: readonly Strategy[],
+  budgetSeconds?: number,
+): Promise<Measured> {
+  const plan = {
+    items: planItems([scenario], strategies),
+    seconds: undefined,
+    rounds: undefined,
+    budgetSeconds,
+  };
+  const signal = new AbortController().signal;
+  return measure(plan, [], { signal, progress: silentProgress, onPartialResult() {} });
+}
+
+test("the control warms up at the same time as its twin", async () => {
+  const steps: string[] = [];
+  const open: Scenario["open"] = async (stage) => {
+    steps.push(`begin ${stage.strategy.id}`);
+    await nextTurn();
+    steps.push("end");
+    return failing.open(stage);
+  };
+  await measured({ ...compared, usesServer: true, open }, ["a", "b", "c", "d"].map(strategy));
+  expect(steps.slice(0, 4)).toEqual(["begin a", "begin a", "begin b", "end"]);
+});
+
+test("a strategy that fails with its control is reported once, and has no noise figure", async () => {
+  const { notMeasured, noise } = await measured(compared, ["open", "none"].map(strategy));
+  expect(notMeasured.map(({ why }) => why)).toEqual(["failed in open", "failed in open"]);
+  expect(noise).toEqual([]);
+});
+
+test("a later table reuses processes only if they make up a whole fleet", async () => {
+  const fleets: (number | undefined)[][] = [];
+  const scenario: Scenario = {
+    ...failing,
+    // The processes load the scenario with this id.
+    id: uncontended.id,
+    variants: [1, 2, 2].map((processes, index) => ({ title: `${index}`, params: { processes } })),
+    paramsFor: (_, { params }) => params,
+    async open(stage) {
+      const { running } = await stage.start(stage.params["processes"] ?? 0);
+      fleets.push(running.map(({ pid }) => pid));
+      return failing.open(stage);
+    },
+  };
+  await measured(
+    scenario,
+    realStrategies.filter(({ id }) => id === "memory"),
+    600,
+  );
+  const [single = [], pair = [], reused] = fleets;
+  expect(new Set([...single, ...pair]).size).toBe(3);
+  expect(reused).toEqual(pair);
 });
 
 test("a failure in any step does not affect the results of other strategies", async () => {

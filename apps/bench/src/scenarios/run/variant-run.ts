@@ -17,13 +17,14 @@ import {
   runRounds,
 } from "../../harness/rounds/rounds.ts";
 import type { TimedEffort } from "../../harness/rounds/time-budget.ts";
-import type { Params, Scenario } from "../../harness/scenario.ts";
+import type { Params, Probe, Scenario } from "../../harness/scenario.ts";
 import { inLanes } from "../building-blocks/in-lanes.ts";
 import { variantLabel } from "../plans/labels.ts";
 import type { AgentHost } from "./agent-host.ts";
 
 /** The number of strategies that start and warm up at once. A third one uses the time in which the others wait. */
 const LANE_COUNT = 3;
+const IN_CONTROL = "during the noise measurement: ";
 
 interface VariantOptions {
   readonly host: AgentHost;
@@ -31,12 +32,14 @@ interface VariantOptions {
   readonly listener: RunListener;
 }
 
-/** A participating strategy and its parameters. */
-interface Row extends Participant {
+/** A strategy to measure, and its parameters. The control is a second entry of the same strategy. */
+interface Entry {
   readonly strategy: Strategy;
   readonly params: Params;
-  readonly controlOf?: Row | undefined;
+  readonly isControl: boolean;
 }
+
+type Row = Entry & Participant;
 
 /** Measures one variant of a scenario for all applicable strategies. The caller ends the processes. */
 export async function measureVariant(
@@ -45,33 +48,35 @@ export async function measureVariant(
   { host, signal, listener }: VariantOptions,
 ): Promise<Outcome> {
   const { scenario, variant, strategies } = item;
-  const rows: Row[] = [];
+  const entries: Entry[] = [];
   const cannot: Unsupported[] = [];
   const gaps: Gap[] = [];
-  const open = async (strategy: Strategy, params: Params, controlOf?: Row): Promise<void> => {
-    try {
-      const probe = await scenario.open(host.stageOf(scenario, strategy, { params, effort }));
-      const participant = { strategyId: strategy.id, probe, samples: [], failure: undefined };
-      rows.push({ ...participant, strategy, params, controlOf });
-    } catch (error) {
-      if (!signal.aborted) gaps.push(failureOf(item, { strategy, controlOf }, messageOf(error)));
-    }
-  };
-  const admit = async (strategy: Strategy): Promise<void> => {
-    if (signal.aborted) return;
+  for (const strategy of strategies) {
     const params = paramsOf(item, strategy);
     const why = unavailableReason(scenario, strategy, host);
     if (params === undefined) cannot.push(keyOf(item, strategy));
-    else if (why === undefined) await open(strategy, params);
+    else if (why === undefined) entries.push({ strategy, params, isControl: false });
     else gaps.push({ ...keyOf(item, strategy), kind: "absent", why });
+  }
+  const twice = effort.rounds > 1 && !effort.isTimeOnly ? controlFor(scenario, entries) : undefined;
+  // The control starts beside its twin, so that both warm up under the same load.
+  if (twice) entries.splice(entries.indexOf(twice) + 1, 0, { ...twice, isControl: true });
+  const probes = new Map<Entry, Probe>();
+  const open = async (entry: Entry): Promise<void> => {
+    if (signal.aborted) return;
+    const { strategy, params } = entry;
+    try {
+      probes.set(entry, await scenario.open(host.stageOf(scenario, strategy, { params, effort })));
+    } catch (error) {
+      if (!signal.aborted) gaps.push(failureOf(item, entry, messageOf(error)));
+    }
   };
-  await host.unpinned(async () => {
-    // Scenarios without servers may build packages while they open, which must not overlap.
-    await inLanes(strategies, scenario.usesServer ? LANE_COUNT : 1, admit);
-    rows.sort((a, b) => strategies.indexOf(a.strategy) - strategies.indexOf(b.strategy));
-    const hasControl = effort.rounds > 1 && !effort.isTimeOnly && !signal.aborted;
-    const twice = hasControl ? controlFor(scenario, rows) : undefined;
-    if (twice !== undefined) await open(twice.strategy, twice.params, twice);
+  // Scenarios without servers may build packages while they open, which must not overlap.
+  await host.unpinned(() => inLanes(entries, scenario.usesServer ? LANE_COUNT : 1, open));
+  const rows = entries.flatMap((entry): Row | [] => {
+    const probe = probes.get(entry);
+    const { id: strategyId, backend: group } = entry.strategy;
+    return probe ? { ...entry, strategyId, group, probe, samples: [], failure: undefined } : [];
   });
   const slices = rows.length * (effort.rounds + 1);
   const title = variantLabel(
@@ -80,16 +85,19 @@ export async function measureVariant(
   );
   if (slices > 0) listener.onVariant(scenario, { ...variant, title }, slices);
   await runRounds(rows, { ...effort, signal, listener });
+  for (const row of rows) if (row.failure) gaps.push(failureOf(item, row, row.failure));
   const successful = rows.filter(({ failure, samples }) => !failure && samples.length > 0);
-  const measured = successful.filter(({ controlOf }) => controlOf === undefined);
+  const measured = successful.filter(({ isControl }) => !isControl);
   return {
     results: measured.map((row) => resultOf(item, row, rows)),
-    noise: successful.flatMap((row) => noiseIn(item, row)),
+    noise: noiseIn(item, successful),
     cannot: [...cannot, ...measured.flatMap((row) => unsupportedOf(item, row))],
-    notMeasured: [
-      ...gaps,
-      ...rows.flatMap((row) => (row.failure ? [failureOf(item, row, row.failure)] : [])),
-    ],
+    // If a strategy fails, the failure of its control adds nothing.
+    notMeasured: gaps.filter(
+      (gap) =>
+        !gap.why.startsWith(IN_CONTROL) ||
+        measured.some(({ strategyId }) => strategyId === gap.strategy),
+    ),
   };
 }
 
@@ -106,29 +114,25 @@ function unavailableReason(
  * Picks the strategy to measure twice as the noise control: a raw driver, or else Holdfast. The figures of a library that
  * retries at random times vary even on an idle machine.
  */
-function controlFor({ metrics }: Scenario, rows: readonly Row[]): Row | undefined {
-  if (rows.length < 2 || !metrics.some(({ compared }) => compared)) return undefined;
-  const own = rows.filter(({ strategy }) => !strategy.isPeer);
-  return own.find(({ strategy }) => !strategy.waits) ?? own[0] ?? rows[0];
+function controlFor({ metrics }: Scenario, entries: readonly Entry[]): Entry | undefined {
+  if (entries.length < 2 || !metrics.some(({ compared }) => compared)) return undefined;
+  const own = entries.filter(({ strategy }) => !strategy.isPeer);
+  return own.find(({ strategy }) => !strategy.waits) ?? own[0] ?? entries[0];
 }
 
 function keyOf({ scenario, variant }: PlanItem, { id }: Strategy): ResultKey {
   return { strategy: id, scenario: scenario.id, variant: variant.title };
 }
 
-function failureOf(
-  item: PlanItem,
-  { strategy, controlOf }: Pick<Row, "strategy" | "controlOf">,
-  why: string,
-): Gap {
-  const prefix = controlOf === undefined ? "" : "during the noise measurement: ";
+function failureOf(item: PlanItem, { strategy, isControl }: Entry, why: string): Gap {
+  const prefix = isControl ? IN_CONTROL : "";
   return { ...keyOf(item, strategy), kind: "failed", why: `${prefix}${why}` };
 }
 
 function resultOf(item: PlanItem, row: Row, rows: readonly Row[]): Result {
   const { strategy, params, probe, samples } = row;
   const metrics = item.scenario.metrics.filter(({ needs }) => !needs || strategy.abilities[needs]);
-  const measured = rows.filter((other) => !other.controlOf && other.samples.length > 0);
+  const measured = rows.filter((other) => !other.isControl && other.samples.length > 0);
   const others = strategy.comparedWith.flatMap((id) =>
     measured.filter(({ strategyId }) => strategyId === id),
   );
@@ -154,11 +158,13 @@ function unsupportedOf(item: PlanItem, { strategy }: Row): readonly Unsupported[
     : [{ ...keyOf(item, strategy), metrics: unable.map(({ id }) => id) }];
 }
 
-function noiseIn(item: PlanItem, { strategy, samples, controlOf }: Row): readonly Control[] {
+function noiseIn(item: PlanItem, rows: readonly Row[]): readonly Control[] {
   const { metrics } = item.scenario;
-  if (controlOf === undefined) return [];
-  const own = ratios(metrics, controlOf.samples, samples);
+  const control = rows.find(({ isControl }) => isControl);
+  const twin = rows.find((row) => row !== control && row.strategy === control?.strategy);
+  if (control === undefined || twin === undefined) return [];
+  const own = ratios(metrics, twin.samples, control.samples);
   if (Object.keys(own).length === 0) return [];
-  const tooNoisy = noisyMetrics(metrics, controlOf.samples, samples);
-  return [{ ...keyOf(item, strategy), ratios: own, tooNoisy }];
+  const tooNoisy = noisyMetrics(metrics, twin.samples, control.samples);
+  return [{ ...keyOf(item, twin.strategy), ratios: own, tooNoisy }];
 }
