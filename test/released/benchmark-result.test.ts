@@ -9,6 +9,10 @@ import { BenchProcess } from "../../apps/bench/test/bench-process.ts";
 const RESULT = fileURLToPath(new URL("stored/benchmark-result.json", import.meta.url));
 /** A result of `--workload` in 1.0.0, with only its first two rows. */
 const WORKLOAD = fileURLToPath(new URL("stored/workload-result.json", import.meta.url));
+/** A result of `--workload` in 3.0.0, the last version that ranked rows by the p99 of their rounds. */
+const RECENT_WORKLOAD = fileURLToPath(
+  new URL("stored/workload-result-3.0.0.json", import.meta.url),
+);
 const folder = mkdtempSync(path.join(tmpdir(), "holdfast-result-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -29,4 +33,16 @@ test("a released workload result can be rendered as HTML", async () => {
   const drawing = new BenchProcess(["--from", WORKLOAD, "--html", page]);
   expect(await drawing.exitCode(), drawing.stderr).toBe(0);
   expect(readFileSync(page, "utf8")).toMatch(/Redis.*?55\.3 ms.*?redlock 4.*?926 ms/s);
+});
+
+test("a workload of 3.0.0 keeps its verdict and its titles, and compares with one of 1.0.0", async () => {
+  const page = path.join(folder, "recent.html");
+  const drawing = new BenchProcess(["--from", RECENT_WORKLOAD, "--html", page]);
+  const comparing = new BenchProcess(["--compare", `${WORKLOAD},${RECENT_WORKLOAD}`]);
+  expect(await drawing.exitCode(), drawing.stderr).toBe(0);
+  expect(readFileSync(page, "utf8")).toContain(
+    "PostgreSQL advisory locks is fastest, with a p99 wait of 73.8 ms.",
+  );
+  expect(await comparing.exitCode(), comparing.stderr).toBe(0);
+  expect(comparing.stdout).toMatch(/added latency: none → 1\.16 ms.*73\.8 ms/s);
 });

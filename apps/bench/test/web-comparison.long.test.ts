@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { WorkloadResult } from "../src/workload/workload-result.ts";
 import { expectAccessible, openBrowser } from "./browser.ts";
 import {
   measureWorkload,
@@ -104,9 +105,9 @@ test("scenarios with one round get no verdict, and a property of both runs is no
   await page.reload();
   await page.getByLabel("Compare with").selectOption(id);
   await page.getByText(/^Too few rounds for a verdict on \d+ figures/).waitFor();
-  expect(await page.locator("#comparison").innerText()).not.toMatch(
-    /beyond the noise|Differs|older/,
-  );
+  const text = await page.locator("#comparison").innerText();
+  expect(text).not.toMatch(/beyond the noise|older/);
+  expect(text.match(/^Differs.*/gm)).toEqual(["Differs: rounds: 2 → 1"]);
 });
 
 test("the list and the comparison agree after a reload, Back and Forward", async () => {
@@ -156,7 +157,7 @@ test("a file that cannot be compared gets a message that names the cause", async
     ["{}", "mine is not a benchmark result"],
     [" ".repeat(34e6), "mine is larger than 32 MiB"],
     [scenarios, "a workload can be compared only with a workload"],
-    [hollow, "the file is damaged"],
+    [hollow, "mine is not a benchmark result: settings.processes is missing"],
   ] as const) {
     const file = { name: "mine", mimeType: "application/json", buffer: Buffer.from(text) };
     await page.getByLabel("or with a file").setInputFiles(file);
@@ -176,6 +177,64 @@ test("a link to a deleted or damaged result shows a notice, and no other result"
     expect(await page.locator("#shown").count()).toBe(0);
   }
   await expectAccessible(page);
+});
+
+test("the message about a file goes when Back shows another comparison", async () => {
+  const { page, ids } = await openWithResults();
+  await page.getByLabel("Compare with").selectOption(ids[0] ?? "");
+  await expectChoice(page, ids[0], "100 ms\t300 ms");
+  await page.getByLabel("Compare with").selectOption(ids[1] ?? "");
+  await expectChoice(page, ids[1], "200 ms\t300 ms");
+  const file = { name: "mine", mimeType: "text/html", buffer: Buffer.from("<!doctype html>") };
+  await page.getByLabel("or with a file").setInputFiles(file);
+  await page.getByText("mine is an HTML page").waitFor();
+  await page.goBack();
+  await expectChoice(page, ids[0], "100 ms\t300 ms");
+  expect(await page.locator("#compare-problem").textContent()).toBe("");
+});
+
+test("the download of a deleted result shows a notice that names the file", async () => {
+  const { app, page, ids } = await openWithResults();
+  await rm(join(app.folder, `${ids[2]}.json`));
+  for (const kind of ["json", "html"]) {
+    await page.getByRole("link", { name: `Download ${kind}` }).click();
+    await page
+      .getByText(new RegExp(`^Cannot download \\S+${ids[2]}\\.${kind}: .* no longer exists`))
+      .waitFor();
+  }
+});
+
+test("a result that lacks a field gets a notice that names the file and the field", async () => {
+  const { app, page } = await openWithResults();
+  const { seconds, ...lacking } = sampleWorkload([sampleRow("memory", 60)]);
+  const id = await saveSample(app, lacking as WorkloadResult);
+  await page.goto(`${app.server.url}&result=${id}`);
+  expect(await page.locator(".notice").innerText()).toContain(
+    `${id}.json is not a benchmark result: seconds is missing`,
+  );
+  expect(await page.getByRole("link", { name: /^1 Feb 2001/ }).count()).toBe(1);
+});
+
+test("two workloads with the same --latency are listed and compared by the measured one", async () => {
+  const app = await openApp(browser, MEMORY);
+  const ids: string[] = [];
+  for (const [index, measuredMs] of [4.6, 6.3].entries()) {
+    const more = {
+      startedAt: `2001-02-0${index + 1}T12:00:00Z`,
+      latency: { requestedMs: 1, measuredMs },
+    };
+    ids.push(await saveSample(app, sampleWorkload([sampleRow("memory", 60)], more)));
+  }
+  await app.page.goto(`${app.server.url}&compare=${ids[0]}`);
+  expect(await app.page.getByRole("link", { name: /^1 Feb/ }).innerText()).toContain(
+    "4.60 ms latency",
+  );
+  expect(await app.page.locator(".conclusion").innerText()).toMatch(
+    /added 6\.30 ms .* instead of 1 ms/,
+  );
+  expect(await app.page.locator("#comparison").innerText()).toContain(
+    "Differs: added latency: 4.60 ms → 6.30 ms",
+  );
 });
 
 test("a link opens a result that is too old to be listed", async () => {

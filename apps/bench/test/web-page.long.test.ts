@@ -269,7 +269,7 @@ describe("accessibility", () => {
     "there are no axe violations or overflow in light, dark, wide and narrow layouts",
     async () => {
       await page
-        .getByRole("link", { name: /, 2 strategies, local$/ })
+        .getByRole("link", { name: /, memory, async-mutex, local$/ })
         .first()
         .click();
       await page.locator("summary", { hasText: /^local · 1 process/ }).waitFor();
@@ -288,7 +288,7 @@ test(
     const spread = { median: 1, min: 1, max: 1, rounds: 1 };
     const result = { ...place, params: {}, metrics: { [name]: spread }, ratios: {}, values: {} };
     const report = {
-      machine: { cpu: name },
+      machine: { ...published.machine, cpu: name },
       versions: { [name]: name },
       complete: true,
       notForGating: false,

@@ -10,6 +10,7 @@ test("the workload reports overlaps on noop: first, and none on memory:", async 
   const [noop, memory] = (await bench.result(1)).rows;
   expect(noop?.overlaps).toBeGreaterThan(0);
   expect(memory).toMatchObject({ overlaps: 0, processes: 1, requests: noop?.requests });
+  expect(memory?.warmUpCalls).toBeGreaterThan(0);
   expect(bench.stderr).toContain(
     "Wait for a lock\nTwo requests held the same lock at once on noop (",
   );
@@ -41,7 +42,9 @@ test("--compare with one workload measures, and then compares", async () => {
   const flags = ["--compare", RELEASED, "--url=memory:", "--seconds=0.3", "--rounds=1"];
   const bench = new BenchProcess(flags);
   expect(await bench.exitCode(), bench.stderr).toBe(0);
-  expect(bench.stdout).toMatch(/Wait for a lock.*The loads differ.*memory.*redis/s);
+  expect(bench.stdout).toMatch(
+    /Wait for a lock.*The loads differ.*measuring method: 1 → 2.*memory.*redis/s,
+  );
 }, 60_000);
 
 test.each([

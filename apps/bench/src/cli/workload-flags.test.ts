@@ -82,6 +82,7 @@ test("--peers adds the libraries that use the same servers, with default and tun
     expect.arrayContaining([
       "redis-semaphore-x3",
       "pg-pool",
+      "postgres-unfenced",
       "verrou-postgres-table-tuned",
       "etcd3-lock",
     ]),

@@ -5,6 +5,8 @@ import type { Commits } from "./servers/commit-time.ts";
 
 /** What the results of a workload and of the scenarios both record about their run. */
 export interface RunRecord {
+  /** The version of the measuring method, which a workload and the scenarios count separately. Absent for method 1. */
+  readonly method?: number;
   readonly machine: Machine;
   readonly versions: Versions;
   /** The measured git commit. The scenarios record it only with `--publish`. */

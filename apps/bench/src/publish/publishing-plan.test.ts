@@ -66,10 +66,12 @@ test("every table that compares libraries measures the plain pool beside advisor
 });
 
 test.each([oneCaller, manyCallers, onePerProcess, oneWaiter])(
-  "$label measures flushEachToken: false in the same table as the default",
+  "$label measures fencing: false and flushEachToken: false in the same table as the default",
   ({ variant }) => {
     const tables = items.filter((item) => item.variant === variant).map(idsOf);
-    expect(tables).toContainEqual(expect.arrayContaining(["postgres", UNFLUSHED]));
+    expect(tables).toContainEqual(
+      expect.arrayContaining(["postgres", "postgres-unfenced", UNFLUSHED, "pg-pool"]),
+    );
   },
 );
 

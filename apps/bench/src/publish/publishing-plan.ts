@@ -22,6 +22,7 @@ import {
   readersAndWriters,
   severalNames,
 } from "../scenarios/plans/named-variants.ts";
+import { UNFENCED } from "../workload/candidate.ts";
 import { HEADLINE, UNFLUSHED } from "./headline.ts";
 import { ROUNDS_MIN } from "./refusal.ts";
 
@@ -44,9 +45,9 @@ const redisPeers = named(...HEADLINE_PEERS);
 const tunedRedisPeers = named(...HEADLINE_PEERS.map(tunedIdOf));
 const freeOnRedis = [...named("redis-node-redis", "raw-ioredis"), ...redisPeers];
 const freeElsewhere = named("raw-quorum-5", "redis-semaphore-x5", "async-lock");
-/** The plain pool has no tokens, and the unflushed strategy shows how much of the difference their durability costs. */
+/** The plain pool has no tokens. Holdfast's variants show how much of the difference tokens and their durability cost. */
 const pool = named("pg-pool");
-const besideAdvisory = [...named(UNFLUSHED), ...pool];
+const besideAdvisory = [...named(UNFENCED, UNFLUSHED), ...pool];
 const advisory = [...named("postgres"), ...besideAdvisory];
 const tunedOnTable = named("verrou-postgres-table-tuned");
 const databasePeers = named(
@@ -61,6 +62,7 @@ const waitingElsewhere = named(
   "redlock-5",
   "redis-semaphore-x5-tuned",
   "postgres",
+  UNFENCED,
   UNFLUSHED,
   "advisory-lock",
   "pg-mutex-lock",
@@ -97,7 +99,7 @@ export const publishingItems: readonly PlanItem[] = [
   }),
   table(oneCaller, [...otherBackends, ...freeElsewhere, ...databasePeers, ...besideAdvisory], {
     ...CONTROLLED,
-    expectedSeconds: 185,
+    expectedSeconds: 191,
     seconds: 0.3,
     warmUpSeconds: 8,
   }),
@@ -113,7 +115,7 @@ export const publishingItems: readonly PlanItem[] = [
   ),
   table(manyCallers, advisory, {
     ...TIME_ONLY,
-    expectedSeconds: 20,
+    expectedSeconds: 26,
     seconds: 0.2,
     warmUpSeconds: 20,
   }),
@@ -125,7 +127,7 @@ export const publishingItems: readonly PlanItem[] = [
   }),
   table(onePerProcess, [...redisForms, ...tunedRedisPeers, ...waitingElsewhere], {
     ...CONTROLLED,
-    expectedSeconds: 165,
+    expectedSeconds: 173,
     seconds: 0.5,
     warmUpSeconds: 5,
   }),
@@ -144,7 +146,7 @@ export const publishingItems: readonly PlanItem[] = [
   table(noLocalHandoff, redis, { ...TIME_ONLY, expectedSeconds: 10, seconds: 0.6 }),
   table(oneWaiter, [...ownShared, ...tunedRedisPeers, ...besideAdvisory, ...tunedOnTable], {
     ...TIME_ONLY,
-    expectedSeconds: 82,
+    expectedSeconds: 86,
     seconds: 0.25,
     warmUpSeconds: 2,
   }),

@@ -29,10 +29,10 @@ test("the comparison states the load and the wait of an ideal lock", () => {
 });
 
 test.each([
-  [80, "70 ms, verrou (tuned)"],
+  [80, "70 ms, verrou (tuned); slower"],
   [60, "60 ms, other; no clear difference"],
-  [55.4, "55 ms, other"],
-  [0.4, "0.40 ms, other"],
+  [55.4, "55 ms, other; faster"],
+  [0.4, "0.40 ms, other; faster"],
 ])("with a library whose p99 is %d ms, the best is shown as %s", (p99Ms, text) => {
   expect(textOf(...onRedis, row("other", p99Ms, "redis"))).toContain(`| Redis | 60 ms | ${text} |`);
 });
@@ -43,11 +43,36 @@ test("a library with a far lower p99 is not level because of one round", () => {
   expect(textOf(own, other)).toContain("| 1,970 ms | 60 ms, other; the rounds vary too much");
 });
 
+test("the table names the figure on which its verdicts rest", () => {
+  expect(textOf(...onRedis)).toContain("verdict by each round's p99 |");
+  const rows = onRedis.map((one, index) => ({ ...one, roundTailMs: [40 - index] }));
+  expect(textOf(...rows)).toMatch(
+    /verdict by the mean of each round's slowest 5%.*verrou \(tuned\); faster/s,
+  );
+});
+
+test("advisory locks without fencing are compared with the plain pool", () => {
+  const unfenced = { ...row("postgres-unfenced", 48, "postgres"), isPeer: false };
+  expect(textOf(row("postgres", 60), unfenced, row("pg-pool", 50, "postgres"))).toContain(
+    "| PostgreSQL, no fencing | 48 ms | 50 ms, `pg_advisory_lock` on a pool; slower |",
+  );
+});
+
+test("a hosted result is introduced with its measured times", () => {
+  const hosted = sampleWorkload(onRedis, {
+    latency: { requestedMs: 1, measuredMs: 1.2 },
+    commits: { requestedMs: 2, times: [{ id: "postgres", isSet: true, measuredMs: 2.3 }] },
+  });
+  expect(readmeComparison(hosted, { results: [] }, hosted)).toContain(
+    "a round trip of 1.2 ms and a commit of 2.3 ms",
+  );
+});
+
 test("the table has a row for exactly the measured backends", () => {
   const down = [row("redlock-one-down", 95), row("c", null, "redlock-one-down")];
   const lines = textOf(row("etcd", 80), ...down, ...onRedis).split("\n");
   expect(lines.slice(4)).toEqual([
-    "| Redis | 60 ms | 70 ms, verrou (tuned) |",
+    "| Redis | 60 ms | 70 ms, verrou (tuned); slower |",
     "| Redlock, one server down | 95 ms | requests failed |",
     "| etcd | 80 ms | – |",
   ]);

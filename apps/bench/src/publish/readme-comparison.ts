@@ -1,16 +1,19 @@
 import { counted, markdownTable } from "@holdfast/command-line";
+import { medianOf } from "../harness/figures/spread.ts";
 import { libraryOf } from "../harness/library.ts";
 import { oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
-import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
+import { UNFENCED } from "../workload/candidate.ts";
+import { waitText } from "../workload/conclusion.ts";
 import { BY_TITLE } from "../workload/naming.ts";
+import { isClose, isLevel, rankedFigureOf } from "../workload/ranking.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { HEADLINE, UNFLUSHED } from "./headline.ts";
 import { isRate, type Matchup, type Measure, matchupsOf, ratioOf } from "./matchups.ts";
 import { type Figures, noiseOf } from "./noise-mark.ts";
-import { rivalsOn, titleOf, withCode } from "./workload-blocks.ts";
+import { ownIdsOf, rivalsOn, titleOf, withCode } from "./workload-blocks.ts";
 
 /** The order of the table. Any other measured backend follows. */
-const FIRST_IDS = ["redis", "redlock", "redlock-one-down", "postgres", "postgres-table"];
+const FIRST_IDS = ["redis", "redlock", "redlock-one-down", "postgres", UNFENCED, "postgres-table"];
 
 const FREE_LOCK = { namedVariant: oneCaller, metric: "p50Us" };
 const SEVERAL_NAMES = { namedVariant: severalNames, metric: "setsPerSecond" };
@@ -26,8 +29,8 @@ export function readmeComparison(
 }
 
 function hostedTexts(result: WorkloadResult): readonly string[] {
-  const { latency, commits } = result;
-  const times = `a round trip of ${latency?.requestedMs} ms and a commit of ${commits?.requestedMs} ms`;
+  const commitsMs = result.commits?.times.flatMap(({ measuredMs }) => measuredMs ?? []) ?? [];
+  const times = `a round trip of ${result.latency?.measuredMs.toFixed(1)} ms and a commit of ${medianOf(commitsMs).toFixed(1)} ms`;
   return [`The same load on a simulated hosted server, with ${times}:`, waitTable(result)];
 }
 
@@ -39,14 +42,15 @@ function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): s
 }
 
 function waitTable(result: WorkloadResult): string {
-  const ids = new Set([...FIRST_IDS, ...result.rows.map(({ group }) => group)]);
+  const ids = new Set([...FIRST_IDS, ...ownIdsOf(result)]);
   const rows = [...ids].flatMap((id) => {
     const rivals = rivalsOn(result, id);
     if (rivals === undefined) return [];
     const { own, peers } = rivals;
     return [[BY_TITLE.backend(id), timeText(own.p99Ms), bestPeerText(own, peers)]];
   });
-  return markdownTable(["p99 wait", "Holdfast, with defaults", "Best other library"], rows);
+  const rival = `Best other library; verdict by ${rankedFigureOf(result.rows)}`;
+  return markdownTable(["p99 wait", "Holdfast, with defaults", rival], rows);
 }
 
 function bestPeerText(own: WorkloadRow, peers: readonly WorkloadRow[]): string {
@@ -56,7 +60,8 @@ function bestPeerText(own: WorkloadRow, peers: readonly WorkloadRow[]): string {
     .sort((a, b) => Number(a.p99Ms) - Number(b.p99Ms));
   if (best === undefined) return timeText(null);
   const text = `${timeText(best.p99Ms)}, ${titleOf(best)}`;
-  if (!isLevel(own, best) || !isLevel(best, own)) return text;
+  if (!isLevel(own, best)) return `${text}; faster`;
+  if (!isLevel(best, own)) return `${text}; slower`;
   return `${text}; ${isClose(own, best) ? "no clear difference" : "the rounds vary too much to rank"}`;
 }
 

@@ -2,8 +2,9 @@ import { fixtures } from "@holdfast/backends";
 import { versionKeyOf } from "../harness/machine/versions.ts";
 import type { SavedResult } from "../report/json/read-result.ts";
 import { commitLines } from "../report/sections/commit-text.ts";
+import { latencyLines } from "../report/sections/latency-text.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
-import { latencyLines, warningsOf } from "../report/sections/report-sections.ts";
+import { warningsOf } from "../report/sections/report-sections.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { flawsOf, flawText } from "./refusal.ts";
 

@@ -31,7 +31,9 @@ test("the benchmarks page names the libraries that are faster or level", () => {
     ]),
     "w.json",
   );
-  expect(text).toMatch(/clearly lower with quick\.\n.*no clear difference from near\./);
+  expect(text).toMatch(
+    /Verdicts by each round's p99.*\n\n.*clearly shorter with quick\.\n.*no clear difference from near\./,
+  );
 });
 
 test("the benchmarks page has every row, the version, the hardware and the command", () => {
@@ -93,7 +95,8 @@ test("a hosted result is published with its measured round trip and commit time"
 
 test.each([
   ["must use --latency and --commit", { commits: { times: [] } }],
-  ["did not take its set time", { commits: commitsOf(5) }],
+  ["a commit did not take its set time", { commits: commitsOf(5) }],
+  ["a round trip did not take its set time", { latency: { requestedMs: 1, measuredMs: 4.6 } }],
   ["the other libraries on postgres-table", { rows: hosted.rows.slice(0, -1) }],
 ])("a flawed hosted result is refused: %s", (why, flaw) => {
   expect(() => checkPublishable({ ...hosted, ...flaw }, "h.json", true)).toThrow(why);

@@ -1,9 +1,11 @@
 import { counted, markdownTable } from "@holdfast/command-line";
 import { formatNumber } from "../harness/figures/format-number.ts";
 import { commitLines, commitWarnings } from "../report/sections/commit-text.ts";
+import { latencyWarnings } from "../report/sections/latency-text.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { libraryTitleOf, loadText, longestText } from "../report/sections/workload-section.ts";
-import { isClose, isLevel, waitText } from "../workload/conclusion.ts";
+import { waitText } from "../workload/conclusion.ts";
+import { isClose, isLevel, rankedFigureOf } from "../workload/ranking.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { dateText, setupText } from "./source-text.ts";
 
@@ -22,6 +24,7 @@ export function checkPublishable(result: WorkloadResult, file: string, isHosted 
     ...(complete ? [] : ["the run was interrupted"]),
     ...(cleanup ? ["the run used --url or --config"] : []),
     ...(isAsExpected ? [] : [`the run must ${isHosted ? "use" : "omit"} --latency and --commit`]),
+    ...(latencyWarnings(result).length > 0 ? ["a round trip did not take its set time"] : []),
     ...(commitWarnings(result, groups).length > 0 ? ["a commit did not take its set time"] : []),
     ...groups.flatMap((group) =>
       rivalsOn(result, group)?.peers.length
@@ -63,16 +66,20 @@ export function p99Text({ p99Ms, failures, requests, overlaps }: WorkloadRow): s
   ].join(", ");
 }
 
-/** Holdfast's row on a backend, and the other libraries there that kept mutual exclusion. Undefined without that row. */
+/** One of Holdfast's rows, and the other libraries on its servers that kept mutual exclusion. Undefined without that row. */
 export function rivalsOn(
   { rows }: WorkloadResult,
-  backend: string,
+  ownId: string,
 ): { readonly own: WorkloadRow; readonly peers: readonly WorkloadRow[] } | undefined {
-  const own = rows.find(({ id }) => id === backend);
+  const own = rows.find(({ id }) => id === ownId);
   const peers = rows.filter(
-    ({ group, isPeer, overlaps }) => group === backend && isPeer && overlaps === 0,
+    ({ group, isPeer, overlaps }) => group === own?.group && isPeer && overlaps === 0,
   );
   return own && { own, peers };
+}
+
+export function ownIdsOf({ rows }: WorkloadResult): readonly string[] {
+  return rows.filter(({ isPeer }) => !isPeer).map(({ id }) => id);
 }
 
 /** Names a row in Markdown. */
@@ -87,13 +94,13 @@ export function withCode(title: string): string {
 
 /** Lists the libraries that the rounds do not show to be slower than Holdfast. */
 function differenceList(result: WorkloadResult): readonly string[] {
-  const items = [...new Set(result.rows.map(({ group }) => group))].flatMap((backend) => {
+  const items = ownIdsOf(result).flatMap((backend) => {
     const rivals = rivalsOn(result, backend);
     if (rivals === undefined) return [];
     const { own, peers } = rivals;
     const unclear = peers.filter((peer) => isLevel(own, peer) && isLevel(peer, own));
     const findings = {
-      "the p99 was clearly lower with": peers.filter((peer) => !isLevel(own, peer)),
+      "the waits were clearly shorter with": peers.filter((peer) => !isLevel(own, peer)),
       "the rounds show no clear difference from": unclear.filter((peer) => isClose(own, peer)),
       "the rounds vary too much to rank": unclear.filter((peer) => !isClose(own, peer)),
     };
@@ -101,7 +108,8 @@ function differenceList(result: WorkloadResult): readonly string[] {
       .filter(([, rows]) => rows.length > 0)
       .map(([finding, rows]) => `- On ${backend}, ${finding} ${LIST.format(rows.map(titleOf))}.`);
   });
-  return items.length === 0 ? [] : [items.join("\n")];
+  const rule = `Verdicts by ${rankedFigureOf(result.rows)}, without the libraries that were clearly slower than Holdfast:`;
+  return items.length === 0 ? [] : [rule, items.join("\n")];
 }
 
 function backendTable({ rows, ideal }: WorkloadResult): string {

@@ -1,4 +1,5 @@
 import { counted } from "@holdfast/command-line";
+import { latencyText } from "../report/sections/latency-text.ts";
 import { startText } from "../report/sections/start-text.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
 import { waitText } from "../workload/conclusion.ts";
@@ -7,7 +8,7 @@ import type { WorkloadResult } from "../workload/workload-result.ts";
 import { WORKLOAD_DEFAULTS } from "../workload/workload-settings.ts";
 import { PUBLISHED_IDS, type StoredResult } from "./result-store.ts";
 
-/** A result's title shows only the number of scenarios or backends if there are more than this. */
+/** A result's title shows only the number of strategies, scenarios or backends if there are more than this. */
 const NAMED_COUNT_MAX = 3;
 
 type Facts = readonly (string | false | undefined)[];
@@ -23,7 +24,7 @@ export function titleOf({ id, report }: StoredResult): string {
     PUBLISHED_IDS.includes(id) && "Published example",
     startText(report),
     ...("kind" in report ? workloadFacts(report) : scenarioFacts(report)),
-    latency && `${latency.requestedMs} ms latency`,
+    latency && `${latencyText(report)} latency`,
     commitMs !== undefined && `${waitText(commitMs)} commit on PostgreSQL`,
   ];
   const state = [
@@ -39,6 +40,8 @@ export function titleOf({ id, report }: StoredResult): string {
 function workloadFacts(result: WorkloadResult): Facts {
   const { processes, rate, holdMs, holdP99Ms, names, hot, hotPercent, p99Ms } = result.settings;
   const own = result.rows.filter(({ isPeer }) => !isPeer);
+  const attempted = result.notMeasured.map(({ id }) => ({ id, isPeer: false, group: id }));
+  const named = [own, result.rows, attempted].find(({ length }) => length > 0) ?? [];
   const spread = holdP99Ms === undefined ? "" : ` (p99: ${holdP99Ms} ms)`;
   const hasUsualSkew = hot === WORKLOAD_DEFAULTS.hot && hotPercent === WORKLOAD_DEFAULTS.hotPercent;
   return [
@@ -49,17 +52,18 @@ function workloadFacts(result: WorkloadResult): Facts {
     !hasUsualSkew && (hot === 0 ? "none hot" : `${hotPercent}% on ${hot} hot`),
     p99Ms !== undefined && `${p99Ms} ms target`,
     `${counted(result.rounds, "round")} of ${result.seconds} s`,
-    ...namedOrCounted(own.map(pageNaming(result).row), "backends"),
-    own.length < result.rows.length && "other libraries",
+    ...namedOrCounted(named.map(pageNaming(result).row), "backends"),
+    own.length > 0 && own.length < result.rows.length && "other libraries",
   ];
 }
 
-function scenarioFacts({ results }: ScenarioResult): Facts {
-  if (results.length === 0) return ["scenarios"];
-  const locks = [...new Set(results.map(({ strategy }) => strategy))];
+/** A run without figures is named after what it tried to measure. */
+function scenarioFacts({ results, notMeasured, cannot }: ScenarioResult): Facts {
+  const keys = results.length > 0 ? results : [...notMeasured, ...cannot];
+  if (keys.length === 0) return ["scenarios"];
   return [
-    locks.length === 1 ? locks.join() : `${locks.length} strategies`,
-    ...namedOrCounted([...new Set(results.map(({ scenario }) => scenario))], "scenarios"),
+    ...namedOrCounted([...new Set(keys.map(({ strategy }) => strategy))], "strategies"),
+    ...namedOrCounted([...new Set(keys.map(({ scenario }) => scenario))], "scenarios"),
   ];
 }
 

@@ -20,19 +20,26 @@ export interface Candidate {
   readonly isInProcess: boolean;
   /** Whether `--latency` knows the addresses of its servers. */
   readonly hasAddresses: boolean;
+  /** Replaces the default time limit of the warm-up. */
+  readonly warmUpSeconds: number | undefined;
   /** Why it cannot be measured. */
   readonly missing: string | undefined;
   /** A server that runs only while the clients connect. No other candidate uses it. */
   readonly downServer?: Pick<ServerUnderTest, "fail" | "heal"> | undefined;
 }
 
+/** Holdfast on advisory locks with `fencing: false`. It is the like-for-like rival of the plain pool, which has no tokens. */
+export const UNFENCED = "postgres-unfenced";
+
 export const defaultStrategies: readonly Strategy[] = fixtures
   .filter(({ bench }) => bench?.workload?.isDefault)
   .flatMap((fixture) => strategiesOf(fixture).slice(0, 1));
 
-/** With `hasPeers`, follows each strategy with the other libraries that use the same servers. */
+/** With `hasPeers`, follows each strategy with the other libraries that use the same servers, and with {@link UNFENCED}. */
 export function withPeers(strategies: readonly Strategy[], hasPeers: boolean): readonly Strategy[] {
-  const peers = workloadStrategies.filter(({ isPeer }) => hasPeers && isPeer);
+  const peers = workloadStrategies.filter(
+    ({ id, isPeer }) => hasPeers && (isPeer || id === UNFENCED),
+  );
   const peersOf = (strategy: Strategy) => peers.filter((peer) => sharesServers(peer, strategy));
   return [...new Set(strategies.flatMap((strategy) => [strategy, ...peersOf(strategy)]))];
 }
@@ -53,13 +60,14 @@ export function strategyCandidate(
     source: { strategyId, target },
     isInProcess: backendOf(strategy) === undefined,
     hasAddresses: serverCountOf(strategy) > 0,
+    warmUpSeconds: backendOf(strategy)?.bench?.workload?.warmUpSeconds,
     missing,
   };
 }
 
-/** The id of the Holdfast row on the same servers as another library, or else the strategy's own. */
+/** The id of the row that represents Holdfast on the strategy's servers. */
 export function groupIdOf(strategy: Strategy): string {
-  return rowIdOf((strategy.isPeer && holdfastOn(strategy)) || strategy);
+  return rowIdOf(holdfastOn(strategy) ?? strategy);
 }
 
 function sharesServers(one: Strategy, other: ServerSetup): boolean {

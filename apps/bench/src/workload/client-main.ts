@@ -14,7 +14,7 @@ import {
   type UserSource,
   type WorkloadClient,
 } from "./open-client.ts";
-import { type Schedule, serveArrivals } from "./serve-arrivals.ts";
+import { type Schedule, serveArrivals, serveInSequence } from "./serve-arrivals.ts";
 
 /** One process of the simulated service. A user's configuration and providers run only here. */
 
@@ -38,7 +38,8 @@ export interface ClientSteps {
   check(namePrefix: string): Promise<Checked>;
   /** Separate from `serve`, so that the transfer of a long schedule does not delay its first requests. */
   load(schedule: Schedule): Promise<void>;
-  serve(startUs: number): Promise<Served>;
+  /** With `limitMs`, ignores when the requests are due, and sends them in sequence for at most that long. */
+  serve(when: { readonly startUs: number; readonly limitMs: number | undefined }): Promise<Served>;
   close(nothing: undefined): Promise<boolean>;
 }
 
@@ -77,14 +78,16 @@ const steps: ClientSteps = {
   async load(next) {
     schedule = next;
   },
-  async serve(startUs) {
+  async serve({ startUs, limitMs }) {
     if (client === undefined || schedule === undefined) throw new Error("the client is not ready");
     let firstError: string | undefined;
     const onError = (error: unknown): void => {
       firstError ??= errorText(error, urls);
     };
     const control = { startUs, signal: closing.signal, onError };
-    const calls = await serveArrivals(client.usingLock, schedule, control);
+    const calls = await (limitMs === undefined
+      ? serveArrivals(client.usingLock, schedule, control)
+      : serveInSequence(client.usingLock, schedule, { ...control, limitMs }));
     return { calls, firstError };
   },
   async close() {

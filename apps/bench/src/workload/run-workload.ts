@@ -7,13 +7,16 @@ import { currentCommit, describeVersions } from "../harness/machine/versions.ts"
 import { arrivalsOf } from "./arrivals.ts";
 import type { Candidate } from "./candidate.ts";
 import { conclusionOf } from "./conclusion.ts";
-import { loadedSeconds, type ServiceOptions } from "./service.ts";
+import type { ServiceOptions } from "./service.ts";
+import { leadInSeconds, warmUpCallCount } from "./warm-up.ts";
 import type { WorkloadRequest } from "./workload-request.ts";
 import type { Cleanup, WorkloadResult } from "./workload-result.ts";
 import { type SliceProgress, WorkloadRounds } from "./workload-rounds.ts";
 import { PERCENTILES } from "./workload-rows.ts";
 import { WorkloadServers } from "./workload-servers.ts";
 
+/** Increase this when a change of the method moves the figures. Method 1 warmed up for 2 seconds, and did not record its version. */
+const METHOD_VERSION = 2;
 /** The memory of a client process, with a margin. */
 const PROCESS_BYTES = 100 * 2 ** 20;
 /** These always fit. macOS reports little free memory, because it does not count its caches. */
@@ -68,6 +71,7 @@ async function measureOn(
   if (usable.length > 0) progress.log(planText(usable.length, options));
   const head = {
     kind: "workload",
+    method: METHOD_VERSION,
     startedAt: new Date().toISOString(),
     machine,
     versions: describeVersions(servers.versions, usable.flatMap(strategiesOf)),
@@ -97,12 +101,13 @@ async function measureOn(
 }
 
 function planText(rowCount: number, options: ServiceOptions): string {
-  const { settings, effort } = options;
-  const seconds = loadedSeconds(options);
+  const { settings, effort, keepsProcesses } = options;
+  const seconds = (leadInSeconds(options) + effort.seconds) * effort.rounds;
+  const warmUpCalls = warmUpCallCount(options) * (keepsProcesses ? 1 : effort.rounds);
   const requestCount =
-    Math.round(settings.rate * seconds) + settings.processes * (effort.rounds + 1);
+    Math.round(settings.rate * seconds) + settings.processes * (warmUpCalls + effort.rounds + 1);
   return (
-    `measuring takes at least ${durationText(rowCount * seconds)}: each backend gets about ` +
+    `measuring takes at least ${durationText(rowCount * seconds)}: each backend gets up to about ` +
     `${counted(requestCount, "lock request")}, in a warm-up and ${counted(effort.rounds, "round")} of ${effort.seconds} s`
   );
 }

@@ -59,3 +59,19 @@ export async function serveArrivals(
   await pTimeout(Promise.all(running), { milliseconds: waitMsMax + holdMsMax, message: false });
   return calls;
 }
+
+/** Sends each request as soon as the previous one has ended, until one is not served or `limitMs` has passed. */
+export async function serveInSequence(
+  usingLock: UsingLock,
+  schedule: Schedule,
+  control: Control & { readonly limitMs: number },
+): Promise<readonly Call[]> {
+  const calls: Call[] = [];
+  for (const arrival of schedule.arrivals) {
+    const dueMs = Math.max(0, (hostUs() - control.startUs) / 1000);
+    if (dueMs > control.limitMs || (calls.at(-1)?.outcome ?? "served") !== "served") break;
+    const arrivals = [{ ...arrival, dueMs }];
+    calls.push(...(await serveArrivals(usingLock, { ...schedule, arrivals }, control)));
+  }
+  return calls;
+}

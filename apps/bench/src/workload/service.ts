@@ -2,19 +2,14 @@ import { setTimeout as sleepMs } from "node:timers/promises";
 import type { Routes } from "../harness/latency/routing.ts";
 import { hostUs } from "../harness/machine/host-clock.ts";
 import type { Probe, Sample } from "../harness/scenario.ts";
-import { type Arrival, arrivalsOf, type Call } from "./arrivals.ts";
+import type { Arrival, Call } from "./arrivals.ts";
 import type { Candidate } from "./candidate.ts";
 import { ClientProcess } from "./client-process.ts";
 import { holdMsMaxOf } from "./holds.ts";
 import { overlapsOf, type Slice, sliceOf } from "./slice-figures.ts";
+import { leadInArrivals, warmUpArrivals, warmUpMsMax } from "./warm-up.ts";
 import type { Load } from "./workload-rows.ts";
 
-/** New processes run the load unmeasured for this long, to compile their code. */
-const WARM_UP_SECONDS = 2;
-/** Before a later slice, this reopens the connections that were closed as idle while other candidates ran. */
-const LEAD_IN_SECONDS = 0.3;
-const WARM_UP_HOLD_MS_MAX = 20;
-const WARM_UP_SEED = -1;
 /** The time in which every process receives the start of a slice. */
 const START_DELAY_US = 30_000;
 const OPEN_MS_PER_PROCESS = 10_000;
@@ -31,17 +26,6 @@ export interface ServiceOptions extends Load {
   log(text: string): void;
 }
 
-/** The time for which one candidate receives requests, including the unmeasured ones. */
-export function loadedSeconds({ effort, keepsProcesses }: ServiceOptions): number {
-  const { seconds, rounds } = effort;
-  const laterSeconds = warmUpSeconds(seconds, !keepsProcesses);
-  return seconds * rounds + warmUpSeconds(seconds, true) + laterSeconds * (rounds - 1);
-}
-
-function warmUpSeconds(sliceSeconds: number, isCold: boolean): number {
-  return Math.min(sliceSeconds, isCold ? WARM_UP_SECONDS : LEAD_IN_SECONDS);
-}
-
 /** The client processes of one candidate, and what they have recorded. */
 export class Service implements Probe {
   readonly candidate: Candidate;
@@ -49,6 +33,8 @@ export class Service implements Probe {
   readonly slices: Slice[] = [];
   /** Includes the unmeasured requests. */
   overlaps = 0;
+  /** The fewest calls with which a process warmed up. */
+  warmUpCalls: number = Number.POSITIVE_INFINITY;
   firstError: string | undefined;
   /** Whether a client ended without confirming its releases. */
   isInDoubt = false;
@@ -100,15 +86,10 @@ export class Service implements Probe {
     }
   }
 
-  async prepare(seconds: number): Promise<void> {
-    const { settings } = this.#options;
+  async prepare(): Promise<void> {
     if (this.#clients.length === 0) await this.start();
-    // Contention opens the connections that only waiters use.
-    const burst = this.#clients.map((_, process) => ({ dueMs: 0, name: -1, process }));
-    const arrivals = arrivalsOf(settings, warmUpSeconds(seconds, this.#isCold), WARM_UP_SEED);
-    const holdMs = Math.min(settings.holdMs, WARM_UP_HOLD_MS_MAX);
-    await this.#serve([...burst, ...arrivals].map((arrival) => ({ ...arrival, holdMs })));
-    this.#isCold = false;
+    if (this.#isCold) await this.#warmUp();
+    await this.#serve(leadInArrivals(this.#options, this.processes));
   }
 
   async measure(): Promise<Sample> {
@@ -133,15 +114,31 @@ export class Service implements Probe {
     return `${this.#options.namePrefix}${this.#startCount}-`;
   }
 
-  async #serve(arrivals: readonly Arrival[]): Promise<readonly Call[]> {
+  async #warmUp(): Promise<void> {
+    const arrivals = warmUpArrivals(this.#options, this.processes);
+    const calls = await this.#serve(
+      arrivals,
+      warmUpMsMax(this.#options, this.candidate.warmUpSeconds),
+    );
+    const counts = this.#clients.map(
+      (_, index) => calls.filter(({ process }) => process === index).length,
+    );
+    this.warmUpCalls = Math.min(this.warmUpCalls, ...counts);
+    this.#isCold = false;
+  }
+
+  async #serve(arrivals: readonly Arrival[], limitMs?: number): Promise<readonly Call[]> {
     const { seconds, waitMsMax } = this.#options.effort;
     await this.#inEach((client, index) => {
       const own = arrivals.filter(({ process }) => process % this.processes === index);
       return client.run("load", { arrivals: own, namePrefix: this.#namePrefix, waitMsMax });
     });
     const startUs = hostUs() + START_DELAY_US;
-    const sliceMsMax = seconds * 1000 + 2 * waitMsMax + holdMsMaxOf(this.#options.settings);
-    const responses = await this.#inEach((client) => client.run("serve", startUs, sliceMsMax));
+    const sliceMsMax =
+      (limitMs ?? seconds * 1000) + 2 * waitMsMax + holdMsMaxOf(this.#options.settings);
+    const responses = await this.#inEach((client) =>
+      client.run("serve", { startUs, limitMs }, sliceMsMax),
+    );
     const calls = responses.flatMap((response) => response.calls);
     this.overlaps += overlapsOf(calls);
     this.firstError ??= responses.find(({ firstError }) => firstError)?.firstError;

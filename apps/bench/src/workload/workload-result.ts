@@ -22,7 +22,7 @@ export interface RowLabel {
   readonly about: string;
   /** Whether this is another library. */
   readonly isPeer: boolean;
-  /** For another library, the id of the Holdfast row on the same servers. Otherwise the row's own id. */
+  /** The id of the row that represents Holdfast on the same servers. Older results have their own id for a variant of Holdfast. */
   readonly group: string;
 }
 
@@ -42,6 +42,10 @@ export interface WorkloadRow extends RowLabel, Waits {
   /** Absent in older results, like `roundFailures`. */
   readonly roundP50Ms?: readonly WaitMs[];
   readonly roundFailures?: readonly number[];
+  /** The mean of each round's slowest 5% of waits, by which rows are ranked. Absent in older results, which are ranked by `roundP99Ms`. */
+  readonly roundTailMs?: readonly WaitMs[];
+  /** The fewest calls with which a process warmed up. Absent in older results. */
+  readonly warmUpCalls?: number;
   /** The p99 of the time from a scheduled arrival until the client sent the request. */
   readonly lagP99Ms: number;
   /** Why the row supports no conclusion. */

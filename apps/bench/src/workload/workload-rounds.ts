@@ -99,6 +99,7 @@ export class WorkloadRounds {
       label: probe.candidate.label,
       processes: probe.processes,
       slices: probe.slices,
+      warmUpCalls: probe.warmUpCalls,
       overlaps: probe.overlaps,
       firstError: probe.firstError,
       clientFailure: failure,

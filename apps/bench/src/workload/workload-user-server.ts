@@ -53,6 +53,7 @@ export class WorkloadUserServer {
           : source,
       isInProcess,
       hasAddresses: this.addresses.length > 0,
+      warmUpSeconds: this.#profile?.warmUpSeconds,
       missing: undefined,
     };
     const urls = this.#driverUrls;
@@ -65,6 +66,8 @@ export class WorkloadUserServer {
     const target = { urls: urls.map(({ url }) => url), namePrefix: this.#namePrefix };
     const others = withPeers([holdfast, ...named.filter((one) => this.supports(one))], hasPeers)
       .slice(1)
+      // The plain pool does not run on a user's server, so it needs no rival without tokens there.
+      .filter((strategy) => strategy.isPeer || named.includes(strategy))
       .map((strategy) => {
         const missing = strategy.hazard && `${strategy.hazard}, so it does not run with --url`;
         const { label, ...rest } = strategyCandidate(strategy, target, missing);

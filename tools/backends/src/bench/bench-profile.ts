@@ -53,6 +53,8 @@ export interface WorkloadProfile {
   readonly isDefault?: boolean;
   /** Strategies that only the workload measures, mostly other libraries. */
   readonly strategies?: readonly Strategy[];
+  /** The time limit of the warm-up, for a driver whose compilation would otherwise saturate a core during the rounds. Default: 1. */
+  readonly warmUpSeconds?: number;
   /** A clause on what remains on a user's server after all locks are released. */
   readonly remains: string;
   /** The default key prefix, if it has a permanent key that all names share. */

@@ -24,7 +24,7 @@ export function differsClearly(one: Result, other: Result, metric: string): bool
 }
 
 /** With fewer rounds, the ranges of two runs can be disjoint by chance. */
-const COMPARED_ROUNDS_MIN = 3;
+export const COMPARED_ROUNDS_MIN = 3;
 /** Identical runs differ by up to this fraction, for example because a slice can end mid-operation. */
 const CHANGE_SHARE_MIN = 0.05;
 

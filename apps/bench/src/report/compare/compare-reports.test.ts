@@ -2,6 +2,9 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { medianOf, type Spread, spreadOf } from "../../harness/figures/spread.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
+import { comparisonSection } from "../sections/comparison-section.ts";
+import { warningsOf } from "../sections/report-sections.ts";
+import { sectionText } from "../terminal/report-text.ts";
 import { compareReports } from "./compare-reports.ts";
 
 interface Figures {
@@ -144,19 +147,39 @@ describe("a comparison of two runs", () => {
     expect(differences({ metrics: {} })).toEqual([]);
   });
 
-  test("reports differences in slice length and number of rounds", () => {
-    const figures = { ratio: low };
-    const withFlags = (...flags: string[]) => report(figures, { flags });
+  test("reports a different slice length", () => {
+    const withFlags = (...flags: string[]) => report({ ratio: low }, { flags });
     const differences = (before: ScenarioResult, after: ScenarioResult) =>
       compareReports({ before, after }).differences;
-    expect(differences(withFlags(), withFlags("--seconds", "0.1", "--rounds", "2"))).toEqual([
+    expect(differences(withFlags(), withFlags("--seconds", "0.1"))).toEqual([
       "seconds per slice: default → 0.1",
-      "rounds: default → 2",
     ]);
-    expect(differences(withFlags("--quick"), withFlags("--quick", "--rounds", "9"))).toEqual([
-      "rounds: 3 → 9",
-    ]);
-    expect(differences(report(figures), withFlags("--quick"))).toEqual([]);
+    expect(differences(report({ ratio: low }), withFlags("--quick"))).toEqual([]);
+  });
+
+  test.each([
+    [false, "let both runs finish"],
+    [true, "raise --rounds"],
+  ])("reports the measured rounds of a run that is complete: %s", (complete, advice) => {
+    const before = report(
+      { commandsPerCycle: spreadOf([2]) },
+      { flags: ["--rounds", "8"], complete },
+    );
+    const after = report({ commandsPerCycle: low }, { flags: ["--rounds", "3"] });
+    const comparison = compareReports({ before, after });
+    expect(comparison.differences).toEqual(["rounds: 1 → 3"]);
+    expect(sectionText(comparisonSection(comparison))).toContain(`on 1 figure; ${advice}.`);
+    expect(warningsOf(before).join().includes("--rounds 3")).toBe(complete);
+  });
+
+  test("reports measured latencies that differ, although the same latency was requested", () => {
+    const delayed = (measuredMs: number) =>
+      report({ ratio: low }, { latency: { requestedMs: 1, measuredMs } });
+    const { differences, runs } = compareReports({ before: delayed(4.6), after: delayed(6.3) });
+    expect(differences).toEqual(["added latency: 4.60 ms → 6.30 ms"]);
+    expect(runs?.[1]).toMatch(/^Before: The relay added 4\.60 ms .* instead of 1 ms/);
+    const close = compareReports({ before: delayed(1.1), after: delayed(1.2) });
+    expect([close.differences.length, close.runs?.length]).toEqual([0, 2]);
   });
 
   test("names the backends to which the --commit of a run did not apply", () => {

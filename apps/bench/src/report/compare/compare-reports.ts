@@ -1,12 +1,12 @@
-import { changeBetween } from "../../harness/figures/difference.ts";
+import { COMPARED_ROUNDS_MIN, changeBetween } from "../../harness/figures/difference.ts";
 import { isFault } from "../../harness/figures/faults.ts";
-import type { Result } from "../../harness/figures/outcome.ts";
+import { isAt, type Result } from "../../harness/figures/outcome.ts";
 import type { MetricKind } from "../../harness/scenario.ts";
 import type { Comparison, Figure, ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { metricOf } from "../sections/metric-of.ts";
 import { figureWarnings } from "../sections/report-sections.ts";
 import { change, linesOfBoth, measuredLine, setupChanges } from "./setup.ts";
-import { effortSettings, haveSimilarSlices } from "./slices.ts";
+import { haveSimilarSlices, sliceSetting } from "./slices.ts";
 
 /** These kinds do not depend on machine speed. All others are compared only as ratios. */
 const EXACT_KINDS: readonly (MetricKind | undefined)[] = ["count", "index", "kib"];
@@ -46,11 +46,17 @@ export function compareReports(pair: ReportPair): Comparison {
     figures.filter(({ before, after, metric }) =>
       verdicts.includes(changeBetween(before, after, isFault(metric))),
     );
-  const unknownCount = having("unknown").length;
+  const unknown = having("unknown");
+  const unknownCount = unknown.length;
+  const isCutShort = (["before", "after"] as const).some(
+    (side) =>
+      !pair[side].complete && unknown.some((figure) => figure[side].rounds < COMPARED_ROUNDS_MIN),
+  );
   return {
     changes: having("higher", "lower"),
     comparedCount: figures.length - unknownCount,
     unknownCount,
+    ...(isCutShort && { isCutShort }),
     runs: linesOfBoth(pair.before, pair.after, runLines),
     differences: [...(figures.length === 0 ? mismatchOf(pair) : []), ...differencesOf(pair)],
   };
@@ -90,12 +96,19 @@ function comparableIn({ strategy, scenario, variant, params, metrics, ratios }: 
 }
 
 function differencesOf({ before, after }: ReportPair): readonly string[] {
-  const [effortBefore, effortAfter] = [effortSettings(before), effortSettings(after)];
+  // An interruption or a time budget leaves fewer rounds than the flags ask for.
+  const rounds = after.results.flatMap((now) => {
+    const old = before.results.find((result) => isAt(result, now));
+    return old ? change("rounds:", roundCountOf(old), roundCountOf(now)) : [];
+  });
   return [
-    ...change("measuring method:", before.method ?? 1, after.method ?? 1).map(
-      (text) => `${text}; figures can change without a change in the measured code`,
-    ),
     ...setupChanges(before, after),
-    ...Object.entries(effortBefore).flatMap(([what, old]) => change(what, old, effortAfter[what])),
+    ...change("seconds per slice:", sliceSetting(before), sliceSetting(after)),
+    ...new Set(rounds),
   ];
+}
+
+/** Undefined for a result without figures. */
+function roundCountOf({ metrics }: Result): number | undefined {
+  return Math.max(0, ...Object.values(metrics).map(({ rounds }) => rounds)) || undefined;
 }

@@ -2,7 +2,8 @@ import type { Machine } from "../../harness/machine/machine.ts";
 import { waitText } from "../../workload/conclusion.ts";
 import { BY_ID, type Naming } from "../../workload/naming.ts";
 import type { SavedResult } from "../json/read-result.ts";
-import { isSameCommitTime } from "../sections/commit-text.ts";
+import { isSameDelay } from "../sections/commit-text.ts";
+import { latencyText } from "../sections/latency-text.ts";
 import { startText } from "../sections/start-text.ts";
 
 /** The machine properties that affect results. The load before a run is treated as noise. */
@@ -36,7 +37,7 @@ export function measuredLine(result: SavedResult): string {
   return `measured ${startText(result)}.`;
 }
 
-/** Describes the differences in latency, commit times, machine and versions. */
+/** Describes the differences in method, latency, commit times, machine and versions. */
 export function setupChanges(
   before: SavedResult,
   after: SavedResult,
@@ -44,15 +45,14 @@ export function setupChanges(
 ): readonly string[] {
   const msText = (ms: number | undefined) => (ms === undefined ? "none" : `${ms} ms`);
   return [
-    ...change(
-      "added latency:",
-      msText(before.latency?.requestedMs),
-      msText(after.latency?.requestedMs),
+    ...change("measuring method:", before.method ?? 1, after.method ?? 1).map(
+      (text) => `${text}; figures can change without a change in the measured code`,
     ),
+    ...latencyChanges(before, after),
     ...change("--commit:", msText(before.commits?.requestedMs), msText(after.commits?.requestedMs)),
     ...(before.commits?.times ?? []).flatMap(({ id, measuredMs: oldMs }) => {
       const nowMs = after.commits?.times.find((time) => time.id === id)?.measuredMs;
-      if (oldMs === undefined || nowMs === undefined || isSameCommitTime(oldMs, nowMs)) return [];
+      if (oldMs === undefined || nowMs === undefined || isSameDelay(oldMs, nowMs)) return [];
       return `commit time of ${naming.backend(id)}: ${waitText(oldMs)} → ${waitText(nowMs)}`;
     }),
     ...TRAITS.flatMap((trait) =>
@@ -62,4 +62,12 @@ export function setupChanges(
       change(name, before.versions[name], after.versions[name]),
     ),
   ];
+}
+
+function latencyChanges(before: SavedResult, after: SavedResult): readonly string[] {
+  const [old, now] = [before.latency, after.latency];
+  const isSame =
+    old?.requestedMs === now?.requestedMs &&
+    isSameDelay(old?.measuredMs ?? 0, now?.measuredMs ?? 0);
+  return isSame ? [] : change("added latency:", latencyText(before), latencyText(after));
 }

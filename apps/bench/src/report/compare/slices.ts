@@ -1,5 +1,5 @@
 import { scenarios } from "../../scenarios/all.ts";
-import { QUICK_ROUNDS, QUICK_SECONDS } from "../../scenarios/plans/quick.ts";
+import { QUICK_SECONDS } from "../../scenarios/plans/quick.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 
 /** Shown for a setting that no flag overrides. */
@@ -9,12 +9,9 @@ const LENGTH_RATIO_MAX = 2;
 
 type RunFlags = Pick<ScenarioResult, "flags">;
 
-/** Returns a run's slice length and number of rounds, or an empty object if it did not record its flags. */
-export function effortSettings(
-  run: RunFlags,
-): Readonly<Record<string, number | string | undefined>> {
-  if (run.flags === undefined) return {};
-  return { "seconds per slice:": secondsOf(run) ?? DEFAULT, "rounds:": roundsOf(run) ?? DEFAULT };
+/** Returns a run's slice length. Undefined if it did not record its flags. */
+export function sliceSetting(run: RunFlags): number | string | undefined {
+  return run.flags && (secondsOf(run) ?? DEFAULT);
 }
 
 /** Returns whether two runs' slice lengths are similar enough to compare the counts of a scenario. */
@@ -32,10 +29,6 @@ function secondsOf(run: RunFlags): number | undefined {
   return (
     flagValue(run, "--seconds") ?? (run.flags?.includes("--quick") ? QUICK_SECONDS : undefined)
   );
-}
-
-function roundsOf(run: RunFlags): number | undefined {
-  return flagValue(run, "--rounds") ?? (run.flags?.includes("--quick") ? QUICK_ROUNDS : undefined);
 }
 
 function flagValue({ flags = [] }: RunFlags, flag: string): number | undefined {

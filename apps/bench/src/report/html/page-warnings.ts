@@ -2,6 +2,7 @@ import { spreadText } from "../../harness/figures/format-number.ts";
 import type { Control } from "../../harness/figures/outcome.ts";
 import { flatTitle, variantLabel } from "../../scenarios/plans/labels.ts";
 import { NOISY, type ScenarioResult } from "../../scenarios/run/scenario-result.ts";
+import { withMeasuredLatency } from "../sections/latency-text.ts";
 import { metricOf } from "../sections/metric-of.ts";
 import { warningsOf } from "../sections/report-sections.ts";
 import { topics } from "../sections/topics.ts";
@@ -15,7 +16,11 @@ export function pageWarnings(report: ScenarioResult): readonly string[] {
   );
   return [
     ...warningsOf({ ...report, refused: otherFlaws }),
-    ...(otherFlaws.length < refused.length ? noise.flatMap(noiseWarnings) : []),
+    ...(otherFlaws.length < refused.length
+      ? noise.flatMap((control) =>
+          noiseWarnings({ ...control, variant: withMeasuredLatency(control.variant, report) }),
+        )
+      : []),
     ...(missing.length > 0 ? [`No figures for ${missing.join(", ")}; see “Not measured”.`] : []),
   ];
 }

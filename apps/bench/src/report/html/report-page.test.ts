@@ -158,7 +158,7 @@ test("the page and the terminal summary show the backends side by side before th
   const page = reportPage(measured);
   expect(page.match(/<h2 id="[^"]+">([^<]+)/)?.[1]).toBe("Backends side by side");
   const chart = page.match(/<svg.*?<\/svg>/s)?.[0] ?? "";
-  expect(chart).toContain("(loopback, 2 ms latency). Redis 140 µs, 4.5 ms; etcd 3.0 ms, –.");
+  expect(chart).toContain("(loopback, 2.20 ms latency). Redis 140 µs, 4.5 ms; etcd 3.0 ms, –.");
   expect(chart.match(/<circle /g)).toHaveLength(3);
   const text = stripVTControlCharacters(reportText(measured, false)).replaceAll(/[│ ]+/g, " ");
   expect(text).toMatch(/side by side.* Redis 140 µs 4\.5 ms \n etcd 3\.0 ms – .*\nSummary\n/s);

@@ -1,6 +1,6 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
-import { PAIRED_ROUNDS_MIN } from "../../workload/conclusion.ts";
 import { pageNaming } from "../../workload/naming.ts";
+import { PAIRED_ROUNDS_MIN, rankedFigureOf } from "../../workload/ranking.ts";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { libraryTitleOf } from "../sections/workload-section.ts";
 import { p99Bars } from "./p99-bars.ts";
@@ -9,16 +9,16 @@ import { waitChart } from "./wait-chart.ts";
 
 /** The stylesheet shows one of the two layouts. */
 const LAYOUTS = ["wide", "narrow"] as const;
-const PAIRED_NOTE = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, so a backend can be fastest even if the lines overlap.`;
 
 /** Charts the p99 of Holdfast's rows. Undefined if there are none. */
 export function p99Figure(result: WorkloadResult): Markup | undefined {
   const bars = p99Bars(result);
   if (bars.length === 0) return undefined;
   const hasDoubts = bars.some(({ state }) => state === "inconclusive" || state === "failed");
+  const pairedNote = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, by ${rankedFigureOf(result.rows)}, so a backend can be fastest even if the lines overlap.`;
   const notes = [
     "Shorter is better. The thin line on a bar spans the p99 of its rounds.",
-    ...(bars.length > 1 ? [PAIRED_NOTE] : []),
+    ...(bars.length > 1 ? [pairedNote] : []),
     ...(hasDoubts ? ["A dashed bar has no reliable p99."] : []),
   ];
   const charts = LAYOUTS.map((layout) => p99Plot(result, bars, layout));

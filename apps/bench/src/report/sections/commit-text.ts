@@ -4,13 +4,13 @@ import { BY_ID, type Naming } from "../../workload/naming.ts";
 
 type Run = { readonly commits?: Commits | undefined };
 
-/** Commit times count as equal within this fraction. */
+/** Commit times and latencies count as equal within this fraction. */
 const SHARE_MAX = 0.25;
 /** The measurement does not resolve a smaller difference. */
 const RESOLUTION_MS = 0.1;
 const LIST = new Intl.ListFormat("en-GB");
 
-export function isSameCommitTime(oneMs: number, otherMs: number): boolean {
+export function isSameDelay(oneMs: number, otherMs: number): boolean {
   return Math.abs(otherMs - oneMs) <= Math.max(SHARE_MAX * oneMs, RESOLUTION_MS);
 }
 
@@ -49,7 +49,7 @@ export function commitWarnings(
   return [
     ...(others.length === 0 ? [] : [unset]),
     ...set.flatMap(({ id, measuredMs = 0 }) =>
-      isSameCommitTime(requestedMs, measuredMs)
+      isSameDelay(requestedMs, measuredMs)
         ? []
         : `A commit on ${naming.backend(id)} took ${waitText(measuredMs)} instead of ${requestedMs} ms, because the disk is slower or the machine was busy.`,
     ),

@@ -11,7 +11,8 @@ export function comparisonSection(comparison: Comparison): Section {
   const { changes, comparedCount, unknownCount = 0, runs = [], differences } = comparison;
   const doubt = (text: string): StyledText => ({ text, tone: "doubt" });
   const count = `${changes.length} of ${comparedCount} ratios and counts changed beyond the noise.`;
-  const unknown = `Too few rounds for a verdict on ${counted(unknownCount, "figure")}; raise --rounds.`;
+  const advice = comparison.isCutShort ? "let both runs finish" : "raise --rounds";
+  const unknown = `Too few rounds for a verdict on ${counted(unknownCount, "figure")}; ${advice}.`;
   const nothing =
     "Nothing could be compared: both runs need the same latency, ratios need two strategies, and counts need similar slice lengths.";
   const table = {

@@ -5,10 +5,11 @@ import { asRunBy, flatTitle, variantLabel } from "../../scenarios/plans/labels.t
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { withCommitNote } from "./commit-text.ts";
 import { backendIdOf, familyOf } from "./family.ts";
+import { withMeasuredLatency } from "./latency-text.ts";
 import type { Section, StyledText, Table } from "./section.ts";
 import { sparkline } from "./sparkline.ts";
 
-type Found = Pick<ScenarioResult, "results" | "noise" | "cannot" | "commits">;
+type Found = Pick<ScenarioResult, "results" | "noise" | "cannot" | "commits" | "latency">;
 
 const SPARKLINE_ROUNDS_MIN = 3;
 
@@ -31,7 +32,7 @@ export function figureSections(
       const results = measured.filter(isHere);
       const cannot = found.cannot.filter(isHere);
       const measuredIds = results.map(({ strategy }) => strategy);
-      const label = variantLabel(variant, measuredIds);
+      const label = variantLabel(withMeasuredLatency(variant, found), measuredIds);
       const title = `${id} · ${label}`;
       const ids = cannot.flatMap(({ strategy, metrics: some }) => (some ? [] : [strategy]));
       const unable =
@@ -46,7 +47,7 @@ export function figureSections(
         metricTable(title, metrics, { results, cannot, sparklines, commits }),
         ...ratioTable(title, metrics, results),
         ...measuredIds.flatMap((one) => {
-          const own = variantLabel(variant, [one]);
+          const own = variantLabel(withMeasuredLatency(variant, found), [one]);
           return own === label ? [] : `${one} ran ${own}.`;
         }),
         ...unable,

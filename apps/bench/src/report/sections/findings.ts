@@ -12,6 +12,7 @@ import type { MetricKind } from "../../harness/scenario.ts";
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { type BackendGroup, groupOf, groupsOf } from "./backend-group.ts";
 import { type Family, familyOf } from "./family.ts";
+import { withMeasuredLatency } from "./latency-text.ts";
 import { metricOf } from "./metric-of.ts";
 import { type Topic, topics } from "./topics.ts";
 
@@ -33,6 +34,7 @@ export interface RankedResult {
 export interface Finding {
   readonly topic: Topic;
   readonly group: BackendGroup;
+  /** The variant's title, with the measured latency. */
   readonly variant: string;
   /** The axis label. */
   readonly unit: string;
@@ -50,11 +52,13 @@ export interface GroupFindings {
   readonly more: readonly Finding[];
 }
 
+type Measured = Pick<ScenarioResult, "results" | "latency">;
+
 /** The number of topics that are shown expanded. */
 const SHOWN_COUNT = 3;
 
 /** Returns all findings of a run by backend group. */
-export function allFindings(measured: Pick<ScenarioResult, "results">): readonly GroupFindings[] {
+export function allFindings(measured: Measured): readonly GroupFindings[] {
   const all = topics.flatMap((topic) => findingsOf(topic, measured));
   return groupsOf(measured).flatMap((group) => {
     const findings = all.filter((finding) => finding.group.id === group.id);
@@ -67,10 +71,7 @@ export function allFindings(measured: Pick<ScenarioResult, "results">): readonly
 }
 
 /** Returns one finding for each backend group and variant that was measured. */
-export function findingsOf(
-  topic: Topic,
-  measured: Pick<ScenarioResult, "results">,
-): readonly Finding[] {
+export function findingsOf(topic: Topic, measured: Measured): readonly Finding[] {
   const results = measured.results.filter(({ scenario }) => scenario === topic.scenario);
   const variants = [...new Set(results.map(({ variant }) => variant))];
   return groupsOf(measured).flatMap((group) =>
@@ -89,7 +90,9 @@ export function findingsOf(
       // Extract the unit suffix from a formatted number.
       const sign = formatNumber(100, kindOf(topic)).replace("100", "");
       const unit = `${sign} ${topic.suffix}`.trim();
-      return [{ topic, group, variant, unit, sentences, ranking }];
+      return [
+        { topic, group, variant: withMeasuredLatency(variant, measured), unit, sentences, ranking },
+      ];
     }),
   );
 }

@@ -1,5 +1,4 @@
 import { counted } from "@holdfast/command-line";
-import { formatNumber } from "../../harness/figures/format-number.ts";
 import type { Gap } from "../../harness/figures/outcome.ts";
 import type { Machine } from "../../harness/machine/machine.ts";
 import { scenarios } from "../../scenarios/all.ts";
@@ -11,6 +10,7 @@ import { backendIdOf } from "./family.ts";
 import { figureSections } from "./figure-sections.ts";
 import { isTooShort } from "./findings.ts";
 import { givenServerLines, leftoverWarnings, unusedServerWarnings } from "./given-servers.ts";
+import { latencyLines, latencyWarnings } from "./latency-text.ts";
 import { repeatCommand } from "./repeat-command.ts";
 import type { Section, StyledText } from "./section.ts";
 import { targetSection } from "./target-section.ts";
@@ -67,7 +67,7 @@ export function warningsOf(report: ScenarioResult): readonly string[] {
     ...unusedServerWarnings(report),
     ...(notForGating ? ["Quick run: small differences are not significant."] : []),
     ...(Math.max(...rounds) === 1
-      ? [`A single round cannot estimate noise. Use ${moreRounds} or more.`]
+      ? [`A single round cannot estimate noise.${complete ? ` Use ${moreRounds} or more.` : ""}`]
       : []),
     ...(results.some(({ metrics }) => isTooShort(metrics))
       ? [
@@ -107,16 +107,8 @@ export function figureWarnings(report: ScenarioResult): readonly string[] {
     ...(failedCount > 0
       ? [`${counted(failedCount, "measurement")} failed; see “Not measured”.`]
       : []),
+    ...latencyWarnings(report),
     ...commitWarnings(report, backendIds),
-  ];
-}
-
-/** States the latency that a run really added, if any. */
-export function latencyLines({ latency }: ScenarioResult): readonly string[] {
-  if (latency === undefined) return [];
-  const { requestedMs, measuredMs } = latency;
-  return [
-    `In results marked “${requestedMs} ms latency”, a relay added a measured ${formatNumber(measuredMs, "ms")} to each round trip.`,
   ];
 }
 

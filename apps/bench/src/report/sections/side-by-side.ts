@@ -15,6 +15,7 @@ import {
 import type { ScenarioResult } from "../../scenarios/run/scenario-result.ts";
 import { familyOf } from "./family.ts";
 import { strategiesByServer } from "./given-servers.ts";
+import { withMeasuredLatency } from "./latency-text.ts";
 
 /** A figure by which backends are compared. */
 interface Measure {
@@ -138,7 +139,10 @@ export function sideBySide(
     backends,
     panels: MEASURES.flatMap((measure) => panelOf(measure) ?? []),
     recovery: panelOf(RECOVERY),
-    labels: { loopback: report.givenServers ? "direct" : "loopback", delayed: delay },
+    labels: {
+      loopback: report.givenServers ? "direct" : "loopback",
+      delayed: withMeasuredLatency(delay, report),
+    },
     commits: report.commits,
     givenUrls: [...strategiesByServer(report).keys()],
   };

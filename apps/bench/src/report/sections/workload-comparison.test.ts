@@ -45,7 +45,7 @@ test("another load, latency or version is named above the table, but another tar
   expect(withLoad({ p99Ms: 50 })).not.toMatch(/loads differ|Differs/);
   const latency = { requestedMs: 2, measuredMs: 2.1 };
   expect(textOf({}, { latency, versions: { node: "26.0.0" } })).toMatch(
-    /latency: none → 2 ms.*node 24\.0\.0 → 26\.0\.0.*median/s,
+    /latency: none → 2\.10 ms.*node 24\.0\.0 → 26\.0\.0.*median/s,
   );
 });
 

@@ -1,7 +1,7 @@
 import { CHANGE_RULE, changeBetween } from "../../harness/figures/difference.ts";
 import { formatNumber } from "../../harness/figures/format-number.ts";
 import { spreadOf } from "../../harness/figures/spread.ts";
-import { DOUBTS, waitText } from "../../workload/conclusion.ts";
+import { doubtsOf, waitText } from "../../workload/conclusion.ts";
 import { BY_ID, type Naming } from "../../workload/naming.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { change, linesOfBoth, measuredLine, setupChanges } from "../compare/setup.ts";
@@ -120,7 +120,7 @@ function warningsOf(result: WorkloadResult, naming: Naming): readonly string[] {
   const doubts = new Set(result.rows.flatMap(({ inconclusive }) => inconclusive ?? []));
   return [
     ...(result.conclusion.kind === "overlaps" ? [result.conclusion.text] : []),
-    ...Array.from(doubts, (kind) => `Inconclusive (?): ${DOUBTS[kind]}.`),
+    ...Array.from(doubts, (kind) => `Inconclusive (?): ${doubtsOf(result)[kind]}.`),
     ...caveatsOf(result, naming),
   ];
 }

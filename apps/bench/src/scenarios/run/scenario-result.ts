@@ -24,6 +24,8 @@ export interface Comparison {
   readonly comparedCount: number;
   /** The number of figures with too few rounds for a verdict. Absent in older results, like `runs`. */
   readonly unknownCount?: number;
+  /** Set if a run that did not finish has too few rounds. */
+  readonly isCutShort?: true;
   /** Names both runs, and states their faults. */
   readonly runs?: readonly string[];
   /** Descriptions of the differences in method, machine, versions and duration. */
@@ -32,8 +34,6 @@ export interface Comparison {
 
 /** The complete result of a run, as written by `--json`. */
 export interface ScenarioResult extends Outcome, RunRecord {
-  /** The version of the measuring method. Absent for method 1. */
-  readonly method?: number;
   /** True for a `--quick` run, which is too short to be conclusive. */
   readonly notForGating: boolean;
   /** True if lock monitoring was enabled, which adds overhead. */
