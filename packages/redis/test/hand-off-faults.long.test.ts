@@ -195,6 +195,12 @@ async function harm(scene: Scene, plan: Plan): Promise<number> {
 /** Queues the second waiter behind the dead first waiter, so that the stale entry blocks it. */
 async function secondComes(scene: Scene, plan: Plan): Promise<void> {
   if (plan.isFirst) await scene.isQueued(1);
+  // The restart guard does not stop a new process that reaches the server before the holder has reconnected.
+  if (plan.isLoss) {
+    await until("the guard has started", async () =>
+      String(await scene.server.command("GET", "holdfast:fence")).startsWith("0"),
+    );
+  }
   void scene.second.acquire();
   if (plan.isFirst) await scene.isQueued(2);
 }
