@@ -260,7 +260,7 @@ describe("the record", () => {
       granted: false,
     });
     expect(await holder.inspect("a")).toMatchObject({ fencingToken: raiseFenceTo });
-    expect(await server.command("ZCARD", RECORD)).toBe(4);
+    expect(await server.command("ZCARD", RECORD)).toBe(5);
   });
 
   test("exists only while the policy can evict", async () => {
@@ -293,6 +293,12 @@ describe("the record", () => {
   });
 
   test.each([
+    {
+      what: "few huge permits",
+      terms: { ...LONG, share: { atMost: 1_000, units: 1_000 } },
+      stem: "",
+      count: 100,
+    },
     { what: "short names", terms: LONG, stem: "", count: 6_000 },
     {
       what: "long names",
@@ -325,6 +331,48 @@ describe("the record", () => {
     expect(withRecord - (await used())).toBeLessThan(2_200_000);
   });
 
+  test("keeps every hold below its bound, also beside read locks with many readers", async () => {
+    await server.command("CONFIG", "SET", "maxmemory", "30mb");
+    const holder = provider();
+    const takeEach = (count: number, nameOf: (at: number) => string, terms: object) =>
+      Promise.all(
+        Array.from({ length: count }, (_, at) => take(holder, request(nameOf(at), terms))),
+      );
+    await takeEach(2_000, (at) => `hold-${at}`, LONG);
+    const reading = { share: { atMost: Number.POSITIVE_INFINITY, units: 1 }, ttlMs: 300_000 };
+    const readers = await takeEach(2_000, (at) => `read-${at % 20}`, reading);
+    // Each full batch starts a sweep.
+    for (let round = 0; round < 60; round += 1) {
+      const grants = await takeEach(70, (at) => `other-${at}`, {});
+      await Promise.all(grants.map((grant) => releaseLock(holder, grant)));
+    }
+    expect(await recordedLocks(server)).toHaveLength(2_020);
+    const keptPermits = async () => -1e12 - Number(await server.command("ZSCORE", RECORD, "#"));
+    expect(await keptPermits()).toBe(2_000);
+    await Promise.all(
+      readers.map((grant) => holder.release({ ...grant, ...reading, inDoubt: false })),
+    );
+    expect(await keptPermits()).toBe(0);
+  });
+
+  test("gives permits their TTL back if only the value of their entry was dropped", async () => {
+    const holder = provider();
+    await take(holder, request("a", PERMIT));
+    await server.command("ZPOPMAX", RECORD);
+    await evictAll(server);
+    await take(holder, request("a"));
+    expect(await permitsTtl("a")).toBeGreaterThan(0);
+  });
+
+  test("does not fail inspect or list on a replica", async () => {
+    await using replica = await startEvicting({ replicaOf: server });
+    await take(provider(), request("a", LONG));
+    await evictAll(server);
+    await take(provider(), request("b", LONG));
+    await until("the replica is current", () => isHeld("b", replica));
+    expect(await namesOf(open({ url: replica.url }))).toEqual(["b"]);
+  });
+
   test("is cleaned on a server that is full, with its permits", async () => {
     const holder = provider();
     const names = Array.from({ length: 600 }, (_, at) => `${at}`);
@@ -332,9 +380,11 @@ describe("the record", () => {
     await Promise.all(claims.map((claim) => take(holder, claim)));
     await holder.renew(claims.map((claim) => ({ ...claim, ttlMs: 500, isFinal: true })));
     await server.command("CONFIG", "SET", "maxmemory", "1");
-    await until("only the counter and the marker remain", async () => {
+    await until("only the counter, the marker and the header remain", async () => {
       await expect(holder.tryAcquire(request("new"))).rejects.toThrow("out of memory");
-      return (await server.command("DBSIZE")) === 2;
+      return (
+        (await server.command("DBSIZE")) === 3 && (await server.command("ZCARD", RECORD)) === 3
+      );
     });
   });
 
@@ -344,7 +394,7 @@ describe("the record", () => {
     await Promise.all(claims.map((claim) => take(holder, claim)));
     await evictAll(server);
     await raiseCounter();
-    for (const left of [702, 202]) {
+    for (const left of [703, 203]) {
       expect((await holder.inspect("599")).held).toBe(false);
       expect(await server.command("ZCARD", RECORD)).toBe(left);
     }

@@ -2,7 +2,7 @@ import { LockError } from "@holdfast/core";
 import type { Finding } from "@holdfast/core/provider";
 import type { CommandRunner } from "../locks/command-runner.ts";
 import type { Keyspace } from "../protocol/keyspace.ts";
-import { CAPACITY, IS_CURRENT, RECORD_SUFFIX, SERVER } from "../protocol/record.ts";
+import { IS_CURRENT, RECORD_SUFFIX, SERVER, SIZE } from "../protocol/record.ts";
 import { textOf } from "../protocol/reply.ts";
 import { evalInFull, script } from "../protocol/script.ts";
 
@@ -11,7 +11,6 @@ type Info = ReadonlyMap<string, string>;
 interface EvictionParts {
   readonly runner: CommandRunner;
   readonly keyspace: Keyspace;
-  readonly isMember: boolean;
 }
 
 /** The share of its limit from which a server or a record counts as full. */
@@ -27,8 +26,8 @@ if type(state) ~= 'number' then return 'denied' end
 local counter = call('GET', KEYS[1])
 if state >= 0 or not (${IS_CURRENT}) then return 'off' end
 local count = call('ZCARD', record)
-${CAPACITY}
-return count >= capacity * ${FULL_SHARE} and 'full' or ''`);
+${SIZE}
+return bytes >= budget * ${FULL_SHARE} and 'full' or ''`);
 
 const UNKNOWN_POLICY: Finding = {
   severity: "warning",
@@ -67,9 +66,8 @@ function restoring(policy: string): Finding {
 async function gapOf({
   runner,
   keyspace,
-  isMember,
 }: EvictionParts): Promise<{ readonly cause: string; readonly remedy: string } | undefined> {
-  if (isMember || keyspace.hasOwnFences) return { cause: "", remedy: DEDICATE };
+  if (!runner.keepsRecord) return { cause: "", remedy: DEDICATE };
   if (!keyspace.record.isRecording) {
     const option = keyspace.foreignPrefix === undefined ? "fencing: false" : "lockPrefix";
     return {
@@ -94,7 +92,7 @@ async function gapOf({
       return {
         cause: ", and the record of held locks is off",
         remedy:
-          "upgrade every process that takes locks with this prefix to Holdfast 3.1 or later, and give it the documented permissions. The record resumes about 10 s after the last lock or renewal of any other process",
+          "upgrade every process that takes locks with this prefix to Holdfast 3.1 or later, and give it the documented permissions. The record resumes about 10 s after the last lock or renewal of an older process",
       };
     case "full":
       return {

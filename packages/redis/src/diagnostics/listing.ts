@@ -66,7 +66,7 @@ async function* candidates(
   prefix: string,
 ): AsyncIterable<readonly string[]> {
   yield* scan(server, keyspace, prefix);
-  if (keyspace.hasOwnFences || keyspace.foreignPrefix !== undefined) return;
+  if (!server.keepsRecord || keyspace.foreignPrefix !== undefined) return;
   const start = keyspace.lockStart(prefix);
   const { length } = keyspace.prefix;
   for (let from = "0"; from !== "";) {

@@ -8,6 +8,7 @@ import { type Script, script } from "./script.ts";
  *   member        score
  *   "@replid"     -inf        the replication ID of the server that created the record
  *   ""            -counter    a copy of the fence counter
+ *   "#"           -1e12 - n   n is the number of permits that have no TTL, because their locks are recorded
  *   "key"         endsAtUs    a lock
  *   "key\0value"  endsAtUs    its value, which the equal score places directly after it
  *
@@ -30,21 +31,26 @@ const SHARED = 126;
 /** The last byte of a lock's key, "}". No other key of a script ends with it. */
 const LOCK_END = 125;
 /** The number of members before the first lock. */
-const HEADER_COUNT = 2;
-/** One lock in this many starts a sweep. It is prime, because a server's clock may advance in steps. */
+const HEADER_COUNT = 3;
+/** The score of "#" without permits. It keeps that member in the header even if permits were changed by hand. */
+const NO_PERMITS = "-1000000000000";
+/** One lock or permit in this many starts a sweep. It is prime, because a server's clock may advance in steps. */
 const SWEEP_INTERVAL = 61;
 /** Every script sweeps if no token was issued for this long, as on a server that is full or rarely used. */
 const QUIET_MS = 1_000;
-/** Limits a sweep to about a millisecond of server time. A batch adds at most 200 members. */
+/** Limits a sweep to about a millisecond of server time. A batch of acquires adds at most 200 members. */
 const SWEEP_MEMBERS_MAX = 500;
-/** The number of members from which the record's size is estimated. */
-const SAMPLE_COUNT = 100;
+/** The number of evenly spaced entries from which the record's size is estimated. */
+const SAMPLE_COUNT = 16;
 /** What Redis allocates for a key or for a member of a sorted set, besides its text. */
 const OVERHEAD_BYTES = 110;
-/** The record may take a tenth of `maxmemory`, but at least this much, also where `maxmemory` is unknown. */
-const BUDGET_BYTES_MIN = 1_000_000;
-/** The most permits that one script copies, or counts for one lock. */
-const PERMITS_MAX = 1_000;
+const PERMIT_BYTES = OVERHEAD_BYTES + 30;
+/** The record may take a tenth of `maxmemory`, but always this much. */
+const BUDGET_BYTES_MIN = 100_000;
+/** Assumed where the server does not report its `maxmemory`. The smallest hosted plans have about this much. */
+const ASSUMED_MEMORY_BYTES = 25_000_000;
+/** Limits the permits that one script copies to about a millisecond of server time. */
+const COPIED_PERMITS_MAX = 1_000;
 /** How long a server counts as unable to evict, before a script reads its policy again. */
 const POLICY_MS = 1_000;
 /** How long a discarded record stays off. Beside busy clients without the wrapper, the server then has almost no entries. */
@@ -68,30 +74,31 @@ end`;
 /** Whether the record's copy equals the local `counter`. */
 export const IS_CURRENT = "(tonumber(try('ZSCORE', record, '')) or 1) == -(tonumber(counter) or 0)";
 
-/** Estimates from a sample the `capacity` of a record that has `count` members. It includes the permits of shared locks. */
-export const CAPACITY: string = `
-local capacity = math.huge
-if count > ${SWEEP_MEMBERS_MAX} then
-  local from, bytes = nowUs() % (count - ${SAMPLE_COUNT}), 0
-  for _, member in ipairs(call('ZRANGE', record, from + 1, from + ${SAMPLE_COUNT})) do
-    bytes = bytes + #member + ${OVERHEAD_BYTES}
-    local shared = string.match(member, '^(%Z+)%z~')
-    if shared then
-      bytes = bytes + #shared + ${OVERHEAD_BYTES} * (1 + math.min(call('ZCARD', shared .. ':s'), ${PERMITS_MAX}))
-    end
-  end
-  local budget = math.max((tonumber(info('memory', 'maxmemory')) or 0) / 10, ${BUDGET_BYTES_MIN})
-  capacity = math.floor(budget * ${SAMPLE_COUNT} / bytes)
+/** Estimates the `bytes` of a record with `count` members, including its permits, and reads its `budget`. */
+export const SIZE: string = `
+local bytes, entryCount = (${NO_PERMITS} - call('ZSCORE', record, '#')) * ${PERMIT_BYTES}, count - ${HEADER_COUNT}
+local sampleCount = math.min(math.floor(entryCount / 2), ${SAMPLE_COUNT})
+for i = 0, sampleCount - 1 do
+  local rank = ${HEADER_COUNT} + math.floor(entryCount * i / sampleCount)
+  local pair = table.concat(call('ZRANGE', record, rank, rank + 1))
+  bytes = bytes + (#pair / 2 + ${OVERHEAD_BYTES}) * entryCount / sampleCount
+end
+local budget = ${BUDGET_BYTES_MIN}
+if bytes > budget / 2 then
+  local limit = tonumber(info('memory', 'maxmemory')) or ${ASSUMED_MEMORY_BYTES}
+  budget = limit == 0 and math.huge or math.max(budget, limit / 10)
 end`;
 
 /**
  * Restores `lock`, whose key or permits are missing. An entry that must not be restored counts as a deletion, which UPDATE applies.
+ * If a sweep has dropped only its value, it counts as shared, because it may have permits.
  *
  * On a server that has never evicted, a missing key was deleted. After a restart or a failover, which changes the
  * replication ID, the statistics no longer prove that. A shared lock whose permits are missing has ended if its key is
  * missing too. Otherwise they were evicted, and the lock gets a value that admits nobody.
  *
- * The ZREM changes nothing, but a full server accepts SET only from a script that has already written.
+ * The ZREM changes nothing, but a full server accepts SET only from a script that has already written. A script that only
+ * reads also works on a replica and for a user who may not write, where it does not see an evicted lock.
  */
 const RESTORE = `
 local rank = try('ZRANK', record, lock)
@@ -104,10 +111,11 @@ if type(rank) == 'number' then
     hasEvicted = info('stats', 'evicted_keys') ~= '0'
       or not call('ZSCORE', record, '@' .. (info('replication', 'master_replid') or 'unknown'))
   end
-  before[lock] = hasKey or value
+  before[lock] = hasKey or value or '~'
   if isLive and hasEvicted then
-    call('ZREM', record, '-')
-    call('SET', lock, hasKey and '-' .. value or value, hasKey and 'XX' or 'NX', 'PX', string.format('%.0f', leftMs))
+    local write = isReading and try or call
+    write('ZREM', record, '-')
+    write('SET', lock, hasKey and '-' .. value or value, hasKey and 'XX' or 'NX', 'PX', string.format('%.0f', leftMs))
   elseif not hasKey then
     after[lock] = false
   end
@@ -155,45 +163,61 @@ local function watching(send)
   end
 end`;
 
-/** Gives the permits of `lock` their TTL back. They have none while the lock is recorded, so that they cannot be evicted. */
+/** The number of permits of `lock` that have no TTL. */
+const KEPT_PERMITS = "(call('PTTL', lock .. ':s') == -1 and call('ZCARD', lock .. ':s') or 0)";
+
+/** Gives the permits of `lock` their TTL back. It is at least 1 ms, because deleting many large sets would block the server. */
 const EXPIRE_PERMITS = `
-if call('PTTL', lock .. ':s') == -1 then
-  local endsAtMs = call('ZRANGE', lock .. ':s', -1, -1, 'WITHSCORES')[2]
-  call('PEXPIRE', lock .. ':s', string.format('%.0f', endsAtMs - math.floor(nowUs() / 1000)))
-end`;
+local endsAtMs = call('ZRANGE', lock .. ':s', -1, -1, 'WITHSCORES')[2]
+call('PEXPIRE', lock .. ':s', string.format('%.0f', math.max(1, endsAtMs - math.floor(nowUs() / 1000))))`;
 
-/** Removes the TTL from the permits of the locks in `shared` by copying them, because the documented ACL has no PERSIST. */
-const KEEP_PERMITS = `
-local copiesLeft = ${PERMITS_MAX}
-for i = 1, #shared do
-  local permits = shared[i] .. ':s'
-  if call('PTTL', permits) >= 0 and call('ZCARD', permits) <= copiesLeft then
-    local scored = call('ZRANGE', permits, 0, -1, 'WITHSCORES')
+/**
+ * Permits have no TTL exactly while their lock is recorded, so that they cannot be evicted. A TTL is removed by copying the
+ * set, because the documented ACL has no PERSIST. Sets `newPermits` to the change in the number of such permits.
+ */
+const UPDATE_PERMITS = `
+local newPermits, copiesLeft = 0, ${COPIED_PERMITS_MAX}
+for lock, keptBefore in pairs(permits) do
+  local key, value, kept = lock .. ':s', after[lock], ${KEPT_PERMITS}
+  local isRecorded = exists and value and byte(value) == ${SHARED} and ends[lock]
+  if kept > 0 and value ~= nil and not isRecorded then
+    ${EXPIRE_PERMITS}
+    kept = 0
+  elseif kept == 0 and isRecorded and call('ZCARD', key) <= copiesLeft then
+    local scored = call('ZRANGE', key, 0, -1, 'WITHSCORES')
     for at = 1, #scored, 2 do scored[at], scored[at + 1] = scored[at + 1], scored[at] end
-    copiesLeft = copiesLeft - #scored / 2
-    call('DEL', permits)
-    call('ZADD', permits, unpack(scored))
+    kept, copiesLeft = #scored / 2, copiesLeft - #scored / 2
+    if call('DEL', key) == 1 then call('ZADD', key, unpack(scored)) end
   end
+  newPermits = newPermits + kept - keptBefore
 end`;
 
-/** Defines `drop`, which removes members from the record. It only deletes, so it also works on a full server. */
+/**
+ * Defines `drop`, which removes members from the record, the last first, until it has freed `bytes`. Its first write only
+ * deletes, so it also works on a full server.
+ */
 const DROP = `
-local function drop(members)
-  for _, lock in ipairs(members) do
-    if byte(lock, -1) == ${LOCK_END} then ${EXPIRE_PERMITS} end
+local function drop(members, bytes)
+  local from, permitCount = #members + 1, 0
+  while from > 1 and bytes > 0 do
+    from = from - 1
+    local lock = members[from]
+    local kept = byte(lock, -1) == ${LOCK_END} and ${KEPT_PERMITS} or 0
+    if kept > 0 then ${EXPIRE_PERMITS} end
+    bytes, permitCount = bytes - #lock - ${OVERHEAD_BYTES} - kept * ${PERMIT_BYTES}, permitCount + kept
   end
-  if members[1] then call('ZREM', record, unpack(members)) end
+  if from <= #members then call('ZREM', record, unpack(members, from)) end
+  if permitCount > 0 then call('ZADD', record, 'XX', 'INCR', permitCount, '#') end
 end`;
 
 /** Drops the whole record, a part per script. The first part has the copy of the counter, so the rest is never trusted again. */
 const DISCARD = `
-${DROP}
-drop(call('ZRANGE', record, 0, ${SWEEP_MEMBERS_MAX - 1}))
+drop(call('ZRANGE', record, 0, ${SWEEP_MEMBERS_MAX - 1}), math.huge)
 call('SET', record, '', 'NX', 'PX', ${DISCARDED_MS})`;
 
 /**
- * Drops the entries that have ended, and those that end last while the record exceeds its capacity. An empty record on a
- * quiet server is deleted, so that the policy is read again.
+ * Drops the entries that have ended, and those that end last while the record exceeds its budget. After a change to
+ * `noeviction`, the record goes once it has no earlier entry, whose key could have been evicted.
  */
 const SWEEP = `
 ${DROP}
@@ -204,23 +228,25 @@ if first and tonumber(first) < timeUs then
     if tonumber(scored[i]) >= timeUs then break end
     ended[i / 2] = scored[i - 1]
   end
-  drop(ended)
+  drop(ended, math.huge)
+  -- Entries that have ended must not displace live ones.
+  if #ended == ${SWEEP_MEMBERS_MAX} then return end
 end
 local count = call('ZCARD', record)
-${CAPACITY}
-if count > capacity then drop(call('ZRANGE', record, -math.min(count - capacity, ${SWEEP_MEMBERS_MAX}), -1)) end
-if isQuiet and count == ${HEADER_COUNT} then
-  call('DEL', record)
-  exists = false
-end`;
+if isQuiet and count == ${HEADER_COUNT} + addedCount / 2 and info('memory', 'maxmemory_policy') == 'noeviction' then
+  ${DISCARD}
+  return
+end
+${SIZE}
+if bytes > budget then drop(call('ZRANGE', record, -math.min(entryCount, ${SWEEP_MEMBERS_MAX}), -1), bytes - budget) end`;
 
 /**
  * Applies the script's changes to the record. The first lock creates it, unless the policy is `noeviction`.
  *
- * The copy of the counter is written last. If a command fails before that, the next script discards the record.
+ * The copy of the counter is written after every other change. If a command fails before that, the next script discards the record.
  */
 const UPDATE = `
-local removed, added, shared, removedCount, addedCount = {}, {}, {}, 0, 0
+local removed, added, removedCount, addedCount = {}, {}, 0, 0
 for lock, value in pairs(after) do
   local old, endsAtUs = before[lock], value and ends[lock]
   if old and not (endsAtUs and value == old) then
@@ -232,28 +258,27 @@ for lock, value in pairs(after) do
     added[addedCount + 3], added[addedCount + 4] = endsAtUs, lock .. '\\0' .. value
     addedCount = addedCount + 4
   end
-  local isShared = value and byte(value) == ${SHARED}
-  if isShared and endsAtUs then
-    shared[#shared + 1] = lock
-  elseif isShared or old and byte(old) == ${SHARED} then ${EXPIRE_PERMITS} end
+  if value and byte(value) == ${SHARED} then permits[lock] = permits[lock] or 0 end
 end
 if removedCount > 0 then call('ZREM', record, unpack(removed)) end
-local isQuiet = time and timeUs - found[1] > ${QUIET_MS * 1_000}
-if exists and time and (isQuiet or timeUs % ${SWEEP_INTERVAL} < #keys - 1) then ${SWEEP} end
-if not exists then
-  if addedCount == 0 then return end
-  if info('memory', 'maxmemory_policy') == 'noeviction' then
-    for _, lock in ipairs(shared) do ${EXPIRE_PERMITS} end
-    return call('SET', record, '', 'PX', ${POLICY_MS})
+if not exists and addedCount > 0 then
+  exists = info('memory', 'maxmemory_policy') ~= 'noeviction'
+  if exists then
+    call('ZADD', record, '-inf', '@' .. (info('replication', 'master_replid') or ''), '-' .. found[1], '', '${NO_PERMITS}', '#')
+  else
+    call('SET', record, '', 'PX', ${POLICY_MS})
   end
-  added[#added + 1], added[#added + 2] = '-inf', '@' .. (info('replication', 'master_replid') or '')
 end
-${KEEP_PERMITS}
-if counter ~= found[1] or not exists then added[#added + 1], added[#added + 2] = '-' .. counter, '' end
-if added[1] then call('ZADD', record, unpack(added)) end`;
+${UPDATE_PERMITS}
+if not exists then return end
+if newPermits ~= 0 then call('ZADD', record, 'INCR', -newPermits, '#') end
+if counter ~= found[1] then added[addedCount + 1], added[addedCount + 2] = '-' .. counter, '' end
+if added[1] then call('ZADD', record, unpack(added)) end
+local isQuiet = time and timeUs - found[1] > ${QUIET_MS * 1_000}
+if isQuiet or time and timeUs % ${SWEEP_INTERVAL} < #keys - 1 + math.max(newPermits, 0) then ${SWEEP} end`;
 
 /**
- * Runs `run`, the original script. Requires the locals `fence` and `isRecording`. A client whose own locks are not recorded
+ * Runs `run`, the original script. Requires the locals `fence`, `isRecording` and `isReading`. A client whose own locks are not recorded
  * still restores locks, removes entries and copies the counter. The steps are blocks instead of functions, because Redis would
  * create every function anew in each call.
  *
@@ -268,7 +293,7 @@ local state = redis.pcall('PTTL', record)
 local exists = state == -1
 if not (exists or state == -2 and isRecording) then return run(redis) end
 ${SERVER}
-local KEYS, keys, before, after, ends, hasEvicted = KEYS, {fence}, {}, {}, {}
+local KEYS, keys, before, after, ends, permits, hasEvicted = KEYS, {fence}, {}, {}, {}, {}
 for i = 1, #KEYS do
   local key = KEYS[i]
   if byte(key, -1) == ${LOCK_END} and before[key] == nil then keys[#keys + 1], before[key] = key, false end
@@ -279,12 +304,13 @@ found[1] = found[1] or '0'
 local counter, isDone, reply = found[1]
 if exists and not (${IS_CURRENT}) then
   isDone, reply = pcall(run, redis)
-  pcall(function() ${DISCARD} end)
+  pcall(function() ${DROP} ${DISCARD} end)
 else
   for i = 2, #keys do
     local lock, value = keys[i], found[i]
     before[lock] = value
     if exists and (not value or byte(value) == ${SHARED} and call('EXISTS', lock .. ':s') == 0) then ${RESTORE} end
+    if before[lock] and byte(before[lock]) == ${SHARED} then permits[lock] = exists and ${KEPT_PERMITS} or 0 end
   end
   ${WATCH}
   isDone, reply = pcall(run, {call = watching(call), pcall = watching(try), sha1hex = redis.sha1hex})
@@ -293,6 +319,8 @@ end
 if isDone or type(reply) == 'table' then return reply end
 if string.find(reply, '^%u+ ') then return {err = reply} end
 error(reply, 0)`;
+
+const WRITES = /'(SET|PEXPIRE|DEL)'/;
 
 /** The wrapped forms of each script, by the Lua values of `fence` and `isRecording`. */
 const variants = new WeakMap<Script, Record<string, Script>>();
@@ -305,9 +333,12 @@ export function recordingVariant(original: Script, isRecording = true, fenceAt =
     variants.set(original, forms);
   }
   const locals = `KEYS[${fenceAt}], ${isRecording}`;
-  forms[locals] ??= script(
-    `local function run(redis)\n${original.text}\nend\nlocal fence, isRecording = ${locals}${WRAPPER}`,
-  );
+  forms[locals] ??= script(`
+local function run(redis)
+${original.text}
+end
+local fence, isRecording, isReading = ${locals}, ${!WRITES.test(original.text)}
+${WRAPPER}`);
   return forms[locals];
 }
 
