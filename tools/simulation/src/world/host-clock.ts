@@ -25,6 +25,7 @@ const VERY_LATE_CHANCE = 0.02;
 const VERY_LATE_MS_MAX = 3.9;
 
 interface Pending {
+  readonly delayMs: number;
   /** On the monotonic clock. */
   readonly targetMs: number;
   readonly callback: () => void;
@@ -68,9 +69,12 @@ export class HostClock implements Clock {
     return this.#scheduler.nowNs + this.#aheadNs;
   }
 
-  /** The number of timers that have neither fired nor been cancelled. */
+  /**
+   * The number of timers that have neither fired nor been cancelled. It omits timers without a delay, because they stand
+   * for `setImmediate`, which keeps no process waiting.
+   */
   get pendingTimers(): number {
-    return this.#pending.size;
+    return [...this.#pending].filter(({ delayMs }) => delayMs > 0).length;
   }
 
   monotonicMs(): number {
@@ -92,7 +96,7 @@ export class HostClock implements Clock {
   setTimer(delayMs: number, callback: () => void): Timer {
     const lateMs = this.#latenessMs() + this.lateMs;
     const targetMs = this.monotonicMs() + Math.max(1, delayMs) + lateMs;
-    const pending = { targetMs, callback } as Pending;
+    const pending = { delayMs, targetMs, callback } as Pending;
     pending.scheduled = this.#schedule(pending);
     this.#pending.add(pending);
     return {
