@@ -109,7 +109,7 @@ test(
     await page.keyboard.press("Tab");
     expect(await page.evaluate("document.activeElement.textContent")).toBe("Skip to the report");
     await page.keyboard.press("Enter");
-    expect(new URL(page.url()).hash).toBe("#main");
+    await page.waitForURL(/#main$/);
     await page.getByText("uncontended · 1 caller", { exact: true }).focus();
     await page.keyboard.press("Enter");
     const table = page.getByRole("region", { name: "uncontended · 1 caller", exact: true });
