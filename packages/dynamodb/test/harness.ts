@@ -1,7 +1,7 @@
 import { DeleteItemCommand, DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import type { Harness } from "@holdfast/conformance";
 import { tableHarness } from "@holdfast/table-tests";
-import { startDynalite } from "@holdfast/test-servers";
+import { BUNDLE_ENV, startDynalite } from "@holdfast/test-servers";
 import { dynamodb } from "../src/index.ts";
 
 const TableName = "holdfast_locks";
@@ -25,7 +25,7 @@ export async function startHarness(): Promise<Harness> {
     observer: dynamodb({ client, createTable: true }),
     child: {
       module: new URL("./conformance-child.mjs", import.meta.url).href,
-      env: { HOLDFAST_TEST_OPTIONS: JSON.stringify(direct) },
+      env: { ...BUNDLE_ENV, HOLDFAST_TEST_OPTIONS: JSON.stringify(direct) },
     },
     open: (address, options) =>
       dynamodb({ ...direct, ...server.clientOptions(address), ...options }),

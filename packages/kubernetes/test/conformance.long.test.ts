@@ -1,6 +1,7 @@
 import type { RequestOptions } from "node:https";
 import { runConformance } from "@holdfast/conformance";
 import { tableHarness } from "@holdfast/table-tests";
+import { BUNDLE_ENV } from "@holdfast/test-servers";
 import { KubeConfig } from "@kubernetes/client-node";
 import { afterAll, describe, test } from "vitest";
 import { kubernetes } from "../src/index.ts";
@@ -40,6 +41,7 @@ await runConformance({
     child: {
       module: new URL("conformance-child.mjs", import.meta.url).href,
       env: {
+        ...BUNDLE_ENV,
         HOLDFAST_TEST_OPTIONS: JSON.stringify(common),
         HOLDFAST_TEST_ACCESS: JSON.stringify({
           server: api.url,

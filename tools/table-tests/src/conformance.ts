@@ -1,4 +1,5 @@
 import { part, runConformance } from "@holdfast/conformance";
+import { BUNDLE_ENV } from "@holdfast/test-servers";
 import { afterAll, describe, test } from "vitest";
 import { tableHarness } from "./harness.ts";
 import type { SubjectOptions, TableSubject } from "./subject.ts";
@@ -25,7 +26,7 @@ export async function testConformance(
       server,
       address,
       observer: subject.open(url),
-      child: { module: subject.childModule, env: { HOLDFAST_TEST_URL: url } },
+      child: { module: subject.childModule, env: { ...BUNDLE_ENV, HOLDFAST_TEST_URL: url } },
       open: (target, given) => subject.open(subject.urlOf(target), given ?? options),
       remove: (lockName) => subject.remove(lockName),
       stop: () => subject.stop(),

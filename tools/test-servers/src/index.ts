@@ -19,6 +19,7 @@ export { type EtcdClusterOptions, startEtcdCluster } from "./etcd/start-etcd-clu
 export { startEtcdLearner } from "./etcd/start-etcd-learner.ts";
 export { startEtcdProxy } from "./etcd/start-etcd-proxy.ts";
 export { browserProgram } from "./harness/browser.ts";
+export { BUNDLE_ENV } from "./harness/bundle-env.ts";
 export { type Certificate, createCertificate } from "./harness/certificate.ts";
 export { type ClockShim, clockShim } from "./harness/clock-shim.ts";
 export { dyingWithParent } from "./harness/exit-guard.ts";
