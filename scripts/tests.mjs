@@ -10,11 +10,12 @@ const INTERRUPTED = 130;
 
 /**
  * The test commands, and the variables with which `vitest.config.ts` selects their files. `.ci/run` calls `test` and
- * then `test:ci`, so these two have no file in common.
+ * then `test:ci`, so these two have no file in common. `test:long` runs what remains of `test:all` after them.
  */
 const TEST_SUITES = {
   test: { HOLDFAST_QUICK_FILES: "only" },
   "test:ci": { HOLDFAST_QUICK_FILES: "omit", HOLDFAST_EVERY_BACKEND: "1" },
+  "test:long": { HOLDFAST_LONG_TESTS: "1", HOLDFAST_LONG_FILES: "only" },
   "test:all": { HOLDFAST_LONG_TESTS: "1" },
 };
 

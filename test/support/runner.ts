@@ -19,7 +19,7 @@ declare module "vitest" {
   }
 
   interface ProvidedContext {
-    /** False in `test:ci` and `test:all`, which repeat no test. */
+    /** False in `test:ci`, `test:long` and `test:all`, which repeat no test. */
     repeatsAfterPause?: boolean;
   }
 }
