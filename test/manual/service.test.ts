@@ -4,6 +4,7 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type TestContext, test } from "vitest";
+import { connectLocks } from "../../packages/config/dist/index.js";
 import { rootFolder } from "../../scripts/workspace.mjs";
 import {
   freePort,
@@ -202,3 +203,17 @@ test.concurrent.for(["Redis", "the table"])(
     expect(periods).toEqual([...new Set(periods)]);
   },
 );
+
+test("a copy that is stopped while it waits to create the tables exits with 0", async (context) => {
+  context.skip(process.platform === "win32", "Windows has no SIGTERM");
+  await using redis = await startRedis();
+  await using locks = await connectLocks(redis.url);
+  await locks.acquire("schema");
+  // The pool connects only once the copy has the lock.
+  const env = { DATABASE_URL: "postgres://127.0.0.1/unused", HOLDFAST_URL: redis.url };
+  const child = spawn(process.execPath, [PROGRAM], { env });
+  context.onTestFinished(() => void child.kill("SIGKILL"));
+  await until("the copy waits", async () => (await locks.inspect("schema")).waiters === 1);
+  child.kill("SIGTERM");
+  context.expect(await once(child, "exit")).toEqual([0, null]);
+});

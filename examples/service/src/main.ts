@@ -25,7 +25,6 @@ const ledger = new Ledger(pool);
 
 // HOLDFAST_URL or a configuration file selects the backend.
 const locks = await connectLocks(undefined, { requireFencing: true });
-await locks.using("schema", () => ledger.createTables());
 
 // 1. A mutex per account, with fenced writes.
 
@@ -72,7 +71,7 @@ async function report(period: Date): Promise<void> {
 }
 
 // Each period has its own lock, so `everyMs` only has to outlast a late copy, whatever the schedule.
-const task = cron.schedule(REPORT_CRON, ({ date }) =>
+const task = cron.createTask(REPORT_CRON, ({ date }) =>
   locks
     .once(`reports/${date.toISOString()}`, () => report(date), { everyMs: 50_000 })
     .catch((error) => log.error(error, "report failed")),
@@ -110,9 +109,13 @@ onShutdown(async () => {
   await pool.end();
 }, app.server);
 
-await app.listen({ host: HOST, port: Number(PORT) });
+const { signal } = stop;
 try {
-  await locks.lead("receipts", serveAsLeader, { signal: stop.signal });
+  await locks.using("schema", () => ledger.createTables(), { signal });
+  signal.throwIfAborted();
+  task.start();
+  await app.listen({ host: HOST, port: Number(PORT) });
+  await locks.lead("receipts", serveAsLeader, { signal });
 } catch (error) {
-  if (!stop.signal.aborted) throw error; // At shutdown, a follower rejects with ABORTED.
+  if (!signal.aborted) throw error; // At shutdown, a call that waits rejects with ABORTED.
 }
