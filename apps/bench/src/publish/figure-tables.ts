@@ -45,7 +45,7 @@ export function peerTable(matchups: readonly Matchup[]): string {
 export function variantTable(matchups: readonly Matchup[]): string {
   const rows = matchups.flatMap((one) =>
     one.peers.map((peer, index) => [
-      ...(index === 0 ? [one.namedVariant.label, figureText(one.own, one.metric)] : ["", ""]),
+      ...(index === 0 ? [one.label, figureText(one.own, one.metric)] : ["", ""]),
       ...peerCells(one, peer),
     ]),
   );
@@ -57,7 +57,7 @@ export function peerWinsTable(matchups: readonly Matchup[]): string {
   const rows = matchups
     .filter((one) => winnerOf(one) === "peer")
     .map((one) => [
-      `${one.own.strategy}: ${one.namedVariant.label}`,
+      `${one.own.strategy}: ${one.label}`,
       figureText(one.own, one.metric),
       ...peerCells(one),
     ]);

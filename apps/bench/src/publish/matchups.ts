@@ -3,6 +3,7 @@ import type { Result } from "../harness/figures/outcome.ts";
 import type { Spread } from "../harness/figures/spread.ts";
 import { groupOf, groupsOf } from "../report/sections/backend-group.ts";
 import { familyOf, strategyOf } from "../report/sections/family.ts";
+import { withMeasuredLatency } from "../report/sections/latency-text.ts";
 import { metricOf } from "../report/sections/metric-of.ts";
 import { isOf, type NamedVariant } from "../scenarios/plans/named-variants.ts";
 import type { ScenarioResult } from "../scenarios/run/scenario-result.ts";
@@ -15,6 +16,8 @@ export interface Measure {
 
 /** A Holdfast result beside the results that it competes with on the same servers. */
 export interface Matchup extends Measure {
+  /** The variant's label, with the latency that was measured. */
+  readonly label: string;
   readonly own: Result;
   readonly raw: Result | undefined;
   /** The other libraries, fastest first. */
@@ -23,13 +26,14 @@ export interface Matchup extends Measure {
 
 /** Returns a matchup for each Holdfast strategy that has the measure, in the order of backends. */
 export function matchupsOf(
-  report: Pick<ScenarioResult, "results">,
+  report: Pick<ScenarioResult, "results" | "latency">,
   measure: Measure,
 ): readonly Matchup[] {
   const { namedVariant, metric } = measure;
   const results = report.results.filter(
     (result) => isOf(result, namedVariant) && metric in result.metrics,
   );
+  const label = withMeasuredLatency(namedVariant.label, report);
   const cost = ({ metrics }: Result): number =>
     (isRate(measure) ? -1 : 1) * (metrics[metric]?.median ?? 0);
   return groupsOf({ results }).flatMap(({ id }) => {
@@ -41,7 +45,7 @@ export function matchupsOf(
     return members("own").map((own) => {
       const baselines = strategyOf(own.strategy)?.comparedWith ?? [];
       const raw = members("raw").find(({ strategy }) => baselines.includes(strategy));
-      return { ...measure, own, raw, peers };
+      return { ...measure, label, own, raw, peers };
     });
   });
 }
