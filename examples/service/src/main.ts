@@ -113,7 +113,7 @@ const { signal } = stop;
 try {
   await locks.using("schema", () => ledger.createTables(), { signal });
   signal.throwIfAborted();
-  task.start();
+  await task.start();
   await app.listen({ host: HOST, port: Number(PORT) });
   await locks.lead("receipts", serveAsLeader, { signal });
 } catch (error) {
