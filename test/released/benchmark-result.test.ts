@@ -9,7 +9,7 @@ import { BenchProcess } from "../../apps/bench/test/bench-process.ts";
 const RESULT = fileURLToPath(new URL("stored/benchmark-result.json", import.meta.url));
 /** A result of `--workload` in 1.0.0, with only its first two rows. */
 const WORKLOAD = fileURLToPath(new URL("stored/workload-result.json", import.meta.url));
-/** A result of `--workload` in 3.0.0, the last version that ranked rows by the p99 of their rounds. */
+/** A result of `--workload` in 3.0.0. */
 const RECENT_WORKLOAD = fileURLToPath(
   new URL("stored/workload-result-3.0.0.json", import.meta.url),
 );

@@ -46,7 +46,7 @@ test.each(HEADLINE_ROWS)("$namedVariant.label is measured with a noise control",
 test("the plan keeps every published comparison in which another library was clearly faster", () => {
   const { peerWins } = figureBlocks(published);
   expect(peerWins).toContain("|");
-  expect(figureBlocks({ results: kept })["peerWins"]).toBe(peerWins);
+  expect(figureBlocks({ ...published, results: kept })["peerWins"]).toBe(peerWins);
 });
 
 test("the plan fills every table of the benchmarks page", () => {

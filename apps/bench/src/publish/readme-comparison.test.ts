@@ -45,10 +45,6 @@ test("a library with a far lower p99 is not level because of one round", () => {
 
 test("the table names the figure on which its verdicts rest", () => {
   expect(textOf(...onRedis)).toContain("verdict by each round's p99 |");
-  const rows = onRedis.map((one, index) => ({ ...one, roundTailMs: [40 - index] }));
-  expect(textOf(...rows)).toMatch(
-    /verdict by the mean of each round's slowest 5%.*verrou \(tuned\); faster/s,
-  );
 });
 
 test("advisory locks without fencing are compared with the plain pool", () => {

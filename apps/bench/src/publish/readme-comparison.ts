@@ -5,7 +5,7 @@ import { oneCaller, severalNames } from "../scenarios/plans/named-variants.ts";
 import { UNFENCED } from "../workload/candidate.ts";
 import { waitText } from "../workload/conclusion.ts";
 import { BY_TITLE } from "../workload/naming.ts";
-import { isClose, isLevel, rankedFigureOf } from "../workload/ranking.ts";
+import { isClose, isLevel, RANKED_FIGURE } from "../workload/ranking.ts";
 import type { WaitMs, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { HEADLINE, UNFLUSHED } from "./headline.ts";
 import { isRate, type Matchup, type Measure, matchupsOf, ratioOf } from "./matchups.ts";
@@ -49,7 +49,7 @@ function waitTable(result: WorkloadResult): string {
     const { own, peers } = rivals;
     return [[BY_TITLE.backend(id), timeText(own.p99Ms), bestPeerText(own, peers)]];
   });
-  const rival = `Best other library; verdict by ${rankedFigureOf(result.rows)}`;
+  const rival = `Best other library; verdict by ${RANKED_FIGURE}`;
   return markdownTable(["p99 wait", "Holdfast, with defaults", rival], rows);
 }
 

@@ -5,7 +5,7 @@ import { latencyWarnings } from "../report/sections/latency-text.ts";
 import { repeatCommand } from "../report/sections/repeat-command.ts";
 import { libraryTitleOf, loadText, longestText } from "../report/sections/workload-section.ts";
 import { waitText } from "../workload/conclusion.ts";
-import { isClose, isLevel, rankedFigureOf } from "../workload/ranking.ts";
+import { isClose, isLevel, RANKED_FIGURE } from "../workload/ranking.ts";
 import type { WaitMs, Waits, WorkloadResult, WorkloadRow } from "../workload/workload-result.ts";
 import { dateText, setupText } from "./source-text.ts";
 
@@ -108,7 +108,7 @@ function differenceList(result: WorkloadResult): readonly string[] {
       .filter(([, rows]) => rows.length > 0)
       .map(([finding, rows]) => `- On ${backend}, ${finding} ${LIST.format(rows.map(titleOf))}.`);
   });
-  const rule = `Verdicts by ${rankedFigureOf(result.rows)}, without the libraries that were clearly slower than Holdfast:`;
+  const rule = `Verdicts by ${RANKED_FIGURE}, for the libraries that were not clearly slower than Holdfast:`;
   return items.length === 0 ? [] : [rule, items.join("\n")];
 }
 

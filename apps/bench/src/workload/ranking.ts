@@ -1,17 +1,12 @@
 import type { WorkloadRow } from "./workload-result.ts";
-import { TAIL_PERCENT } from "./workload-rows.ts";
 
 /** One of two equal backends wins this many rounds in a row in 1 of 16 runs. */
 export const PAIRED_ROUNDS_MIN = 5;
 /** If the rounds cannot separate p99 waits that differ by more than this, they vary too much. */
 const LEVEL_RATIO_MAX = 1.5;
 
-export const TAIL_FIGURE: string = `the mean of each round's slowest ${TAIL_PERCENT}%`;
-
-/** Names the figure by which {@link isLevel} compares the rows of one result. */
-export function rankedFigureOf(rows: readonly WorkloadRow[]): string {
-  return rows.some(({ roundTailMs }) => roundTailMs) ? TAIL_FIGURE : "each round's p99";
-}
+/** The figure by which {@link isLevel} compares rows. */
+export const RANKED_FIGURE = "each round's p99";
 
 /**
  * False if `row` is clearly slower than `other`. A round's slowest waits depend more on its arrivals than on the backend,
@@ -23,17 +18,12 @@ export function isLevel(row: WorkloadRow, other: WorkloadRow): boolean {
   return rowMs.some((ms, round) => ms <= (otherMs[round] ?? 0));
 }
 
-/** The row that is clearly faster than every other. It need not have the lowest p99. */
-export function winnerOf(rows: readonly WorkloadRow[]): WorkloadRow | undefined {
-  return rows.find((row) => rows.every((other) => other === row || !isLevel(other, row)));
-}
-
 /** False if the p99 waits differ too much to be called level, whatever their rounds show. */
 export function isClose({ p99Ms: oneMs }: WorkloadRow, { p99Ms: otherMs }: WorkloadRow): boolean {
   if (oneMs === null || otherMs === null) return false;
   return Math.max(oneMs, otherMs) <= LEVEL_RATIO_MAX * Math.min(oneMs, otherMs);
 }
 
-function roundsOf({ roundP99Ms, roundTailMs = roundP99Ms }: WorkloadRow): readonly number[] {
-  return roundTailMs.map((ms) => ms ?? Number.POSITIVE_INFINITY);
+function roundsOf({ roundP99Ms }: WorkloadRow): readonly number[] {
+  return roundP99Ms.map((ms) => ms ?? Number.POSITIVE_INFINITY);
 }

@@ -42,8 +42,6 @@ export interface WorkloadRow extends RowLabel, Waits {
   /** Absent in older results, like `roundFailures`. */
   readonly roundP50Ms?: readonly WaitMs[];
   readonly roundFailures?: readonly number[];
-  /** The mean of each round's slowest 5% of waits, by which rows are ranked. Absent in older results, which are ranked by `roundP99Ms`. */
-  readonly roundTailMs?: readonly WaitMs[];
   /** The fewest calls with which a process warmed up. Absent in older results. */
   readonly warmUpCalls?: number;
   /** The p99 of the time from a scheduled arrival until the client sent the request. */

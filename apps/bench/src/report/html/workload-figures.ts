@@ -1,6 +1,6 @@
 import { html, type Markup } from "@holdfast/command-line/markup";
 import { pageNaming } from "../../workload/naming.ts";
-import { PAIRED_ROUNDS_MIN, rankedFigureOf } from "../../workload/ranking.ts";
+import { PAIRED_ROUNDS_MIN, RANKED_FIGURE } from "../../workload/ranking.ts";
 import type { WorkloadResult, WorkloadRow } from "../../workload/workload-result.ts";
 import { libraryTitleOf } from "../sections/workload-section.ts";
 import { p99Bars } from "./p99-bars.ts";
@@ -15,7 +15,7 @@ export function p99Figure(result: WorkloadResult): Markup | undefined {
   const bars = p99Bars(result);
   if (bars.length === 0) return undefined;
   const hasDoubts = bars.some(({ state }) => state === "inconclusive" || state === "failed");
-  const pairedNote = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, by ${rankedFigureOf(result.rows)}, so a backend can be fastest even if the lines overlap.`;
+  const pairedNote = `With ${PAIRED_ROUNDS_MIN} or more rounds, backends are compared round by round on the same requests, by ${RANKED_FIGURE}, so a backend can be fastest even if the lines overlap.`;
   const notes = [
     "Shorter is better. The thin line on a bar spans the p99 of its rounds.",
     ...(bars.length > 1 ? [pairedNote] : []),
