@@ -102,7 +102,9 @@ describe("doctor", () => {
   test("reports a service whose scripts cannot read the clock", async () => {
     await using proxy = await startRewritingProxy(server, (command) => {
       if (command[0] === "EVALSHA") return new Error("NOSCRIPT No matching script");
-      return command[0] === "EVAL" ? command.map((part) => part.replace("TIME", "SAVE")) : command;
+      return command[0] === "EVAL"
+        ? command.map((part) => part.replaceAll("TIME", "SAVE"))
+        : command;
     });
     await using locks = open(proxy.url);
     const what = expect.stringMatching(/^a lock cannot be acquired: .* not allowed from script/);
