@@ -274,6 +274,7 @@ describe("the record", () => {
       if (Date.now() - copy / 1_000 > 1_100) await locks.using("a", () => {}, { shared: true });
       return (await server.command("TYPE", RECORD)) !== "zset";
     });
+    expect(await server.command("PTTL", RECORD)).toBeLessThanOrEqual(1_000);
     await locks.acquire("read", { shared: true });
     expect(await permitsTtl("read")).toBeGreaterThan(0);
 

@@ -234,8 +234,8 @@ if first and tonumber(first) < timeUs then
 end
 local count = call('ZCARD', record)
 if isQuiet and count == ${HEADER_COUNT} + addedCount / 2 and info('memory', 'maxmemory_policy') == 'noeviction' then
-  ${DISCARD}
-  return
+  drop(call('ZRANGE', record, 0, -1), math.huge)
+  return call('SET', record, '', 'PX', ${POLICY_MS})
 end
 ${SIZE}
 if bytes > budget then drop(call('ZRANGE', record, -math.min(entryCount, ${SWEEP_MEMBERS_MAX}), -1), bytes - budget) end`;
