@@ -1,7 +1,8 @@
 import type { RedisServer, RespClient } from "@holdfast/test-servers";
 
+const RECORD = "holdfast:fence:held";
 /** The only keys that may remain without a TTL. */
-const PERMANENT = ["holdfast:fence", "holdfast:fence:held", "holdfast:run"];
+const PERMANENT = ["holdfast:fence", RECORD, "holdfast:run"];
 /** Fencing counters, quorum member markers and tombstones, which may remain until they expire. */
 const EXPIRING = /^holdfast:(?:turn:)?(?:fence|member|\{[^}]*\}:(?:f|t:.*))$/;
 const SCAN_COUNT = 2_000;
@@ -22,6 +23,7 @@ export async function redisLeftovers(
 async function unexpectedKeys(client: RespClient, ttlMsMax: number): Promise<readonly string[]> {
   const check = async (key: string): Promise<readonly string[]> => {
     if (PERMANENT.includes(key)) return [];
+    if (await isAwaitingSweep(client, key)) return [];
     if (!EXPIRING.test(key)) return [`key ${key}`];
     // A cluster replica rejects PTTL; the key is checked on its master.
     const ttlMs = Number(await client.command("PTTL", key).catch(() => 0));
@@ -39,6 +41,15 @@ async function unexpectedKeys(client: RespClient, ttlMsMax: number): Promise<rea
     cursor = next;
   } while (cursor !== "0");
   return found;
+}
+
+/** The permits of a recorded lock that has expired stay with its entry, until the next script sweeps both. */
+async function isAwaitingSweep(client: RespClient, key: string): Promise<boolean> {
+  if (!key.endsWith("}:s")) return false;
+  const lock = key.slice(0, -":s".length);
+  // The command fails on a cluster, and while the record is off.
+  const endsAtUs = await client.command("ZSCORE", RECORD, lock).catch(() => null);
+  return endsAtUs !== null && (await client.command("EXISTS", lock)) === 0;
 }
 
 /** Lists connections other than this one, replication links and sentinels. */
