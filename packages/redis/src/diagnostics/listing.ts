@@ -19,7 +19,7 @@ const SCAN_COUNT = "1000";
 const INSPECTIONS_MAX = 100;
 /** The cursor that starts a scan, and that the server returns at its end. */
 const START = "0";
-/** More than the members that one script can add with the same score, so that each page ends at a later score. */
+/** Exceeds the number of members that one script can add with the same score, so that the cursor advances with every page. */
 const RECORD_PAGE_COUNT = 2_000;
 
 /**

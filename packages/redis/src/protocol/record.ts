@@ -91,7 +91,7 @@ end`;
 
 /**
  * Restores `lock`, whose key or permits are missing. An entry that must not be restored counts as a deletion, which UPDATE applies.
- * If a sweep has dropped only its value, it counts as shared, because it may have permits.
+ * An entry whose value was dropped by a sweep is treated as a shared lock, because the lock may still have permits.
  *
  * On a server that has never evicted, a missing key was deleted. After a restart or a failover, which changes the
  * replication ID, the statistics no longer prove that. A shared lock whose permits are missing has ended if its key is
@@ -166,7 +166,7 @@ end`;
 /** The number of permits of `lock` that have no TTL. */
 const KEPT_PERMITS = "(call('PTTL', lock .. ':s') == -1 and call('ZCARD', lock .. ':s') or 0)";
 
-/** Gives the permits of `lock` their TTL back. It is at least 1 ms, because deleting many large sets would block the server. */
+/** Restores the TTL of the permits of `lock`. The TTL is at least 1 ms, because deleting many large sets would block the server. */
 const EXPIRE_PERMITS = `
 local endsAtMs = call('ZRANGE', lock .. ':s', -1, -1, 'WITHSCORES')[2]
 call('PEXPIRE', lock .. ':s', string.format('%.0f', math.max(1, endsAtMs - math.floor(nowUs() / 1000))))`;
