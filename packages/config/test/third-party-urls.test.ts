@@ -39,6 +39,7 @@ test.each([
   "valkeys://default:ENCODED@HOST/2",
   "redis://:ENCODED@HOST/2?ssl=True",
   "rediss://:ENCODED@HOST/2?health_check_interval=30&maxRetriesPerRequest=3&pool_size=5",
+  "rediss://:ENCODED@HOST/2?redis_cluster=0&redis_sentinel=",
   "rediss://HOST?db=2&password=ENCODED&ssl_cert_reqs=required&protocol=3",
 ])("Redis accepts %s", async (template) => {
   const filled = (text: string) => ({
@@ -129,7 +130,7 @@ describe("the database URL of a framework", () => {
     `dbname database dbname_suffix unix_socket service read_default_file init_command
     username assume_role passfile sslca sslcrl ssl_key ssl_cipher
     scheme ca cafile defaultDatabase redis_db tableName lock_table schema_name
-    socketFactory redis_sentinel redis_cluster`.split(/\s+/);
+    socketFactory`.split(/\s+/);
   const MISSPELLED = ["prefx", "ttlms", "timeout", "fencebase", "sslmod", "collection"];
 
   test.each(["postgres", "postgres+table", "mysql", "mysql2", "redis+cluster"])(

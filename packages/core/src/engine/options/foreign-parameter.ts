@@ -8,7 +8,7 @@ const SELECTS_TLS =
   /ssl|tls|cert|crypt|secur|verify|^(require_?peer|scheme|ca([_-]?(file|path))?)$/i;
 const SELECTS_LOGIN = /auth|(user(_?name|_?id)?|password|role)$|^(pass|uid$|pwd$)/i;
 const SELECTS_SERVER =
-  /^(host(s|_?name|_?addr)?|port|addr(ess)?|server(_?name)?|path|ur[il]|dsn)$|socket(_?path|_?factory)?$|^(redis_)?(sentinel|cluster)|^(unix|service|master|read_default|option_files)/i;
+  /^(host(s|_?name|_?addr)?|port|addr(ess)?|server(_?name)?|path|ur[il]|dsn)$|socket(_?path|_?factory)?$|^(unix|service|sentinel|master|cluster|read_default|option_files)/i;
 const SELECTS_DATABASE =
   /^(db|database|name$|namespace|init_?command|(lock_?)?table|schema_?name)|(prefix|database|db)$/i;
 
