@@ -332,6 +332,17 @@ describe("the record", () => {
     expect(withRecord - (await used())).toBeLessThan(2_200_000);
   });
 
+  test("stays within its bound if more locks are renewed than it can hold", async () => {
+    await server.command("CONFIG", "SET", "maxmemory", "15mb");
+    const holder = provider();
+    const grants = await Promise.all(
+      Array.from({ length: 15_000 }, (_, at) => take(holder, request(`device-${at}`, LONG))),
+    );
+    const countBefore = Number(await server.command("ZCARD", RECORD));
+    await holder.renew(grants.map((grant) => ({ ...grant, ...LONG })));
+    expect(await server.command("ZCARD", RECORD)).toBeLessThan(countBefore * 1.05);
+  });
+
   test("keeps every hold below its bound, also beside read locks with many readers", async () => {
     await server.command("CONFIG", "SET", "maxmemory", "30mb");
     const holder = provider();

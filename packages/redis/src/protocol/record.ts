@@ -38,7 +38,7 @@ const NO_PERMITS = "-1000000000000";
 const SWEEP_INTERVAL = 61;
 /** Every script sweeps if no token was issued for this long, as on a server that is full or rarely used. */
 const QUIET_MS = 1_000;
-/** Limits a sweep to about a millisecond of server time. A batch of acquires adds at most 200 members. */
+/** The members that a sweep may drop beyond as many as its script added, which takes about a millisecond of server time. */
 const SWEEP_MEMBERS_MAX = 500;
 /** The number of evenly spaced entries from which the record's size is estimated. */
 const SAMPLE_COUNT = 16;
@@ -221,16 +221,17 @@ call('SET', record, '', 'NX', 'PX', ${DISCARDED_MS})`;
  */
 const SWEEP = `
 ${DROP}
+local dropMax = ${SWEEP_MEMBERS_MAX} + addedCount / 2
 local first = call('ZRANGE', record, ${HEADER_COUNT}, ${HEADER_COUNT}, 'WITHSCORES')[2]
 if first and tonumber(first) < timeUs then
-  local scored, ended = call('ZRANGE', record, ${HEADER_COUNT}, ${HEADER_COUNT + SWEEP_MEMBERS_MAX - 1}, 'WITHSCORES'), {}
+  local scored, ended = call('ZRANGE', record, ${HEADER_COUNT}, ${HEADER_COUNT - 1} + dropMax, 'WITHSCORES'), {}
   for i = 2, #scored, 2 do
     if tonumber(scored[i]) >= timeUs then break end
     ended[i / 2] = scored[i - 1]
   end
   drop(ended, math.huge)
   -- Entries that have ended must not displace live ones.
-  if #ended == ${SWEEP_MEMBERS_MAX} then return end
+  if #ended == dropMax then return end
 end
 local count = call('ZCARD', record)
 if isQuiet and count == ${HEADER_COUNT} + addedCount / 2 and info('memory', 'maxmemory_policy') == 'noeviction' then
@@ -238,7 +239,7 @@ if isQuiet and count == ${HEADER_COUNT} + addedCount / 2 and info('memory', 'max
   return call('SET', record, '', 'PX', ${POLICY_MS})
 end
 ${SIZE}
-if bytes > budget then drop(call('ZRANGE', record, -math.min(entryCount, ${SWEEP_MEMBERS_MAX}), -1), bytes - budget) end`;
+if bytes > budget then drop(call('ZRANGE', record, -math.min(entryCount, dropMax), -1), bytes - budget) end`;
 
 /**
  * Applies the script's changes to the record. The first lock creates it, unless the policy is `noeviction`.
