@@ -1,7 +1,7 @@
 import { createLocks } from "@holdfast/core";
 import type { AcquireRequest, Grant } from "@holdfast/core/provider";
 import { type RedisServer, startRedis, until } from "@holdfast/test-servers";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { redis } from "../src/index.ts";
 import { RECORD } from "./evicting-server.ts";
 import { type AnyRedis, faultOf, request, take } from "./requests.ts";
@@ -21,6 +21,9 @@ beforeEach(async () => {
   await server.command("FLUSHALL");
   // Keeps the scripts from reading the eviction policy, which they otherwise do once a second.
   await server.command("SET", RECORD, "", "PX", 600_000);
+  // After a stall of 10 ms, core lets the event loop run, which would split a burst into two batches.
+  const uptime = vi.spyOn(process, "uptime").mockReturnValue(0);
+  return () => uptime.mockRestore();
 });
 
 function requests(prefix: string, more: Partial<AcquireRequest> = {}): AcquireRequest[] {
