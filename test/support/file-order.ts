@@ -4,7 +4,7 @@ import { relativePath, rootFolder } from "../../scripts/workspace.mjs";
 
 /** These files take the longest: they cover every backend or driver, have slow expiry, or run among unit tests. */
 const SLOWEST =
-  /\.quick\.|^test\/api\/(?:specification\.|lock-types\.long|changing|histories)|^packages\/(?:red\w+|dynamodb|kubernetes)\/test\/conformance.*\.long\./;
+  /\.quick\.|^test\/api\/(?:specification\.|changing|histories)|^packages\/(?:red\w+|dynamodb|kubernetes)\/test\/conformance.*\.long\./;
 /** These files create millions of promises, which cost far more once another file has enabled async hooks in the worker. */
 const FIRST =
   /^packages\/core\/test\/(?:lease-table\/(?:fleet|time-bound)|quorum\/sharing|waiting\/foreign-lock-fairness)\.test/;
