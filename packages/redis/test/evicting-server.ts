@@ -14,9 +14,11 @@ export function startEvicting(options: RedisOptions = {}): Promise<RedisServer> 
   return startRedis({ maxmemoryPolicy: "volatile-lru", ...options, args });
 }
 
-/** Evicts every key that has a TTL. */
+/** Evicts every key that has a TTL. Redis 8 can end an eviction while some of them remain. */
 export async function evictAll(server: RedisServer): Promise<void> {
-  for (const command of EVICT_ALL) await server.command(...command);
+  do {
+    for (const command of EVICT_ALL) await server.command(...command);
+  } while (/expires=[1-9]/.test(String(await server.command("INFO", "keyspace"))));
 }
 
 /** Returns the keys of the recorded locks, from the score `fromUs` on. */
