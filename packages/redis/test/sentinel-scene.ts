@@ -30,6 +30,8 @@ export async function outliveFailovers(
   await watched.successorOf(first);
   await load.goesOn();
   await first.restart({ keepData: false });
+  // Until the old master has rejoined, the sentinels can undo a promotion, and then report a replica as the master.
+  await watched.whole();
   await watched.failOver();
   await load.goesOn();
   await load.end();
