@@ -38,7 +38,7 @@ const NO_PERMITS = "-1000000000000";
 const SWEEP_INTERVAL = 61;
 /** Every script sweeps if no token was issued for this long, as on a server that is full or rarely used. */
 const QUIET_MS = 1_000;
-/** The members that a sweep may drop beyond as many as its script added, which takes about a millisecond of server time. */
+/** Dropping this many members takes about a millisecond. A sweep raises the limit by the number that its script added. */
 const SWEEP_MEMBERS_MAX = 500;
 /** The number of evenly spaced entries from which the record's size is estimated. */
 const SAMPLE_COUNT = 16;
