@@ -54,13 +54,21 @@ test("advisory locks without fencing are compared with the plain pool", () => {
   );
 });
 
+const hosted = sampleWorkload(onRedis, {
+  latency: { requestedMs: 1, measuredMs: 1.2 },
+  commits: { requestedMs: 2, times: [{ id: "postgres", isSet: true, measuredMs: 2.3 }] },
+});
+
 test("a hosted result is introduced with its measured times", () => {
-  const hosted = sampleWorkload(onRedis, {
-    latency: { requestedMs: 1, measuredMs: 1.2 },
-    commits: { requestedMs: 2, times: [{ id: "postgres", isSet: true, measuredMs: 2.3 }] },
-  });
   expect(readmeComparison(hosted, { results: [] }, hosted)).toContain(
-    "a round trip of 1.2 ms and a commit of 2.3 ms",
+    "a round trip of 1.2 ms and a commit of 2.3 ms:",
+  );
+});
+
+test("a hosted result from another CPU is marked", () => {
+  const local = { ...hosted, machine: { ...hosted.machine, cpu: "another CPU" } };
+  expect(readmeComparison(local, { results: [] }, hosted)).toContain(
+    "a commit of 2.3 ms, measured on another machine:",
   );
 });
 

@@ -24,14 +24,19 @@ export function readmeComparison(
   scenarios: Figures,
   hosted?: WorkloadResult,
 ): string {
-  const waits = [leadText(workload), waitTable(workload), ...(hosted ? hostedTexts(hosted) : [])];
+  const hostedWaits = hosted ? hostedTexts(hosted, workload) : [];
+  const waits = [leadText(workload), waitTable(workload), ...hostedWaits];
   return [...waits, ...costTexts(scenarios), ...advisoryTexts(scenarios)].join("\n\n");
 }
 
-function hostedTexts(result: WorkloadResult): readonly string[] {
+function hostedTexts(result: WorkloadResult, local: WorkloadResult): readonly string[] {
   const commitsMs = result.commits?.times.flatMap(({ measuredMs }) => measuredMs ?? []) ?? [];
   const times = `a round trip of ${result.latency?.measuredMs.toFixed(1)} ms and a commit of ${medianOf(commitsMs).toFixed(1)} ms`;
-  return [`The same load on a simulated hosted server, with ${times}:`, waitTable(result)];
+  const machine = result.machine.cpu === local.machine.cpu ? "" : ", measured on another machine";
+  return [
+    `The same load on a simulated hosted server, with ${times}${machine}:`,
+    waitTable(result),
+  ];
 }
 
 function leadText({ settings: { rate, holdMs, hot }, ideal }: WorkloadResult): string {
