@@ -92,7 +92,7 @@ async function gapOf({
       return {
         cause: ", and the record of held locks is off",
         remedy:
-          "upgrade every process that takes locks with this prefix to Holdfast 3.1 or later, and give it the documented permissions. The record resumes about 10 s after the last lock or renewal of an older process",
+          "upgrade every process that takes locks with this prefix to Holdfast 3.1 or later, and give it the documented permissions. Once the older processes have stopped, the record resumes about 10 s after the next lock call",
       };
     case "full":
       return {
