@@ -108,6 +108,11 @@ describe("with members that have their own incarnations", () => {
     expect(await inspect(other, one, one)).toMatchObject({ incarnation: "one" });
   });
 
+  test("a token that a majority issued by coincidence is not the holder's", async () => {
+    const same = { ...one, fencingToken: 1n };
+    expect(await inspect(same, same, free)).not.toHaveProperty("fencingToken");
+  });
+
   test("the description is the majority's", async () => {
     const state = await inspect(
       { incarnation: "1", description: "previous" },
