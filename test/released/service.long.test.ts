@@ -3,7 +3,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { recordedLocks, startEvicting } from "../../packages/redis/test/evicting-server.ts";
-import { type RedisServer, startPostgres, until } from "../../tools/test-servers/src/index.ts";
+import {
+  type PostgresServer,
+  type RedisServer,
+  startPostgres,
+  startRedisMany,
+  until,
+} from "../../tools/test-servers/src/index.ts";
 import { Deployment, PROGRAM } from "../manual/service-deployment.ts";
 import { Installations, PREVIOUS, type Version } from "./installations.ts";
 
@@ -61,11 +67,8 @@ async function turnCacheOver(redis: RedisServer): Promise<void> {
 const periodsOf = (service: Deployment) =>
   service.logged("report stored").map(({ period }) => period);
 
-test.concurrent(`on the table, the service is upgraded from ${PREVIOUS} and rolled back without a failed deposit`, async (context) => {
-  context.skip(process.platform === "win32", "Windows has no SIGTERM");
-  await using postgres = await startPostgres();
-  const locksUrl = postgres.url.replace("postgres:", "postgres+table:");
-  const service = new Deployment(postgres.url, locksUrl, context);
+/** Upgrades and rolls back, and expects no failed deposit and no repeated report. */
+async function deployBothWays(service: Deployment, postgres: PostgresServer): Promise<void> {
   await start(service, PREVIOUS);
 
   expect(await deploy(service, "current")).not.toContain(503);
@@ -73,6 +76,23 @@ test.concurrent(`on the table, the service is upgraded from ${PREVIOUS} and roll
 
   await service.finish(postgres);
   expect(periodsOf(service)).toEqual([...new Set(periodsOf(service))]);
+}
+
+test.concurrent(`on the table, the service is upgraded from ${PREVIOUS} and rolled back without a failed deposit`, async (context) => {
+  context.skip(process.platform === "win32", "Windows has no SIGTERM");
+  await using postgres = await startPostgres();
+  const locksUrl = postgres.url.replace("postgres:", "postgres+table:");
+  await deployBothWays(new Deployment(postgres.url, locksUrl, context), postgres);
+});
+
+test.concurrent(`on Redlock, the service is upgraded from ${PREVIOUS} and rolled back without a failed deposit`, async (context) => {
+  context.skip(process.platform === "win32", "Windows has no SIGTERM");
+  await using postgres = await startPostgres();
+  const servers = await startRedisMany(3);
+  for (const server of servers) context.onTestFinished(() => server.stop());
+  const members = servers.map(({ url }) => new URL(url).host).join();
+  const locksUrl = `redlock://${members}?restartGuardMs=0`;
+  await deployBothWays(new Deployment(postgres.url, locksUrl, context), postgres);
 });
 
 test.concurrent(`on a full Redis, the service is upgraded from ${PREVIOUS}, keeps its evicted locks, and is rolled back without a failed deposit`, async (context) => {
